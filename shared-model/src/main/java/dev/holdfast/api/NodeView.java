@@ -59,11 +59,7 @@ public record NodeView(
         degraded = requireNonNullElse(degraded, false); // Absent in responses from an older version.
     }
 
-    /**
-     * Returns the view of a node.
-     *
-     * @param cluster the cluster that contains the node
-     */
+    /** Returns the view of a node of {@code cluster}. */
     public static NodeView of(Node node, ClusterState.ClusterSnapshot cluster) {
         ClusterSettings settings = cluster.cluster().settings();
         Optional<NodeHealth> health = cluster.healthOf(node.id());

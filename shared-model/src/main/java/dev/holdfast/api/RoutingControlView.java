@@ -29,11 +29,7 @@ public record RoutingControlView(
         Optional<String> reason,
         Revision version) {
 
-    /**
-     * Returns the view of a control.
-     *
-     * @param recorded empty if the control was never set
-     */
+    /** Returns the view of a control; {@code recorded} is empty if the control was never set. */
     public static RoutingControlView of(RoutingControlId id, Optional<RoutingControl> recorded) {
         return new RoutingControlView(
                 id,

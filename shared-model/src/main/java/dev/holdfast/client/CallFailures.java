@@ -4,7 +4,6 @@ import dev.holdfast.api.VisibleText;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.Problem;
 import java.util.Optional;
-import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
 import tools.jackson.core.JacksonException;
@@ -22,13 +21,9 @@ public final class CallFailures {
 
     /** Returns one line: the status with the problem detail or the start of the body, or else the root cause. */
     public static String describe(RestClientException failure) {
-        return truncate(
-                switch (failure) {
-                    case RestClientResponseException response ->
-                        response.getStatusCode().value() + " " + detailOrBody(response.getResponseBodyAsString());
-                    case ResourceAccessException unreachable -> rootMessage(unreachable);
-                    default -> rootMessage(failure);
-                });
+        return failure instanceof RestClientResponseException response
+                ? describe(response.getStatusCode().value(), response.getResponseBodyAsString())
+                : truncate(rootMessage(failure));
     }
 
     /** Returns one line: the status with the problem detail or the start of the body. */

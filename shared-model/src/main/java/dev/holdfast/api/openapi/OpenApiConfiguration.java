@@ -63,16 +63,12 @@ public class OpenApiConfiguration {
 
     @Bean
     OpenAPI description(Environment environment) {
+        String title = "Holdfast " + environment.getRequiredProperty("spring.application.name");
+        SecurityScheme bearer =
+                new SecurityScheme().type(SecurityScheme.Type.HTTP).scheme("bearer");
         return new OpenAPI()
-                .info(new Info()
-                        .title("Holdfast " + environment.getRequiredProperty("spring.application.name"))
-                        .version("v1"))
-                .components(new Components()
-                        .addSecuritySchemes(
-                                SCHEME,
-                                new SecurityScheme()
-                                        .type(SecurityScheme.Type.HTTP)
-                                        .scheme("bearer")))
+                .info(new Info().title(title).version("v1"))
+                .components(new Components().addSecuritySchemes(SCHEME, bearer))
                 .addSecurityItem(new SecurityRequirement().addList(SCHEME));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
@@ -50,14 +51,10 @@ public final class DocumentProblems {
     }
 
     private static ProblemException unknownField(UnrecognizedPropertyException e) {
-        String known =
-                e.getKnownPropertyIds() == null || e.getKnownPropertyIds().isEmpty()
-                        ? "no fields are allowed here"
-                        : "allowed fields: "
-                                + e.getKnownPropertyIds().stream()
-                                        .map(String::valueOf)
-                                        .sorted()
-                                        .collect(Collectors.joining(", "));
+        Collection<Object> fields = e.getKnownPropertyIds();
+        String known = fields == null || fields.isEmpty()
+                ? "no fields are allowed here"
+                : "allowed fields: " + join(fields.stream().map(String::valueOf).sorted());
         return ProblemException.ofField(ProblemCode.UNKNOWN_FIELD, fieldPath(e), "is not a known field; " + known);
     }
 
@@ -78,10 +75,7 @@ public final class DocumentProblems {
             return "must be a number and a unit, such as \"500ms\", \"2s\" or \"5m\"";
         }
         if (type.isEnum()) {
-            return "must be one of "
-                    + Arrays.stream(type.getEnumConstants())
-                            .map(String::valueOf)
-                            .collect(Collectors.joining(", "));
+            return "must be one of " + join(Arrays.stream(type.getEnumConstants()));
         }
         if (type == Integer.class || type == int.class || type == Long.class || type == long.class) {
             return "must be an integer";
@@ -110,6 +104,10 @@ public final class DocumentProblems {
                 String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
         String reason = EXCEPTION_NAME.matcher(firstLine).replaceAll("");
         return "is not valid JSON or YAML for the declared content type" + location + ": " + truncate(reason);
+    }
+
+    private static String join(Stream<?> values) {
+        return values.map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     private static String truncate(String text) {

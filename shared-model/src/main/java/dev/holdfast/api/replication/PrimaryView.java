@@ -74,44 +74,44 @@ public record PrimaryView(
     }
 
     /** Returns the view of the primary and the global pause. */
-    public static PrimaryView of(Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary) {
-        return of(globalPause, requirePrimary, List.of());
+    public static PrimaryView of(Optional<GlobalPause> globalPause, ClusterPrimary stored) {
+        return of(globalPause, stored, List.of());
     }
 
     /** Returns the view for the response to a request that has side effects. */
-    public static PrimaryView of(
-            Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary, List<String> warnings) {
-        PrimaryRecord record = requirePrimary.record();
+    public static PrimaryView of(Optional<GlobalPause> globalPause, ClusterPrimary stored, List<String> warnings) {
+        PrimaryRecord record = stored.record();
+        PrimaryState state = record.primaryState();
         return new PrimaryView(
-                requirePrimary.cluster(),
+                stored.cluster(),
                 record.fencingToken().epoch(),
                 record.phase(),
                 record.since(),
-                record.primaryState().primary(),
-                record.primaryState().confirmed(),
-                record.primaryState().guaranteed(),
-                record.primaryState().desired(),
-                record.primaryState().reliesOnLease() ? Durability.ASYNC : Durability.QUORUM,
+                state.primary(),
+                state.confirmed(),
+                state.guaranteed(),
+                state.desired(),
+                state.reliesOnLease() ? Durability.ASYNC : Durability.QUORUM,
                 record.drift().durabilityRisks(),
-                record.primaryState().lease().map(PrimaryState.Lease::maxDuration),
+                state.lease().map(PrimaryState.Lease::maxDuration),
                 record.possibleDataLosses(),
                 record.activeFailover(),
                 record.blocked(),
                 record.pendingReinit(),
                 record.maintenanceTasks(),
-                requirePrimary.paused(),
+                stored.paused(),
                 globalPause.map(GlobalPause::pause),
-                requirePrimary.scheduled(),
-                requirePrimary.hooks().runs(),
+                stored.scheduled(),
+                stored.hooks().runs(),
                 warnings,
-                version(globalPause, requirePrimary));
+                version(globalPause, stored));
     }
 
     /** Returns the latest revision that affects the view, including the global pause. */
-    public static Revision version(Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary) {
+    public static Revision version(Optional<GlobalPause> globalPause, ClusterPrimary stored) {
         return globalPause
                 .map(GlobalPause::version)
-                .filter(pause -> pause.isAfter(requirePrimary.version()))
-                .orElse(requirePrimary.version());
+                .filter(pause -> pause.isAfter(stored.version()))
+                .orElse(stored.version());
     }
 }

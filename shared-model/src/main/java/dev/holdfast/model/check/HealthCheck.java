@@ -1,5 +1,7 @@
 package dev.holdfast.model.check;
 
+import static dev.holdfast.model.hook.RestartHook.CREDENTIAL;
+import static dev.holdfast.model.hook.RestartHook.CREDENTIAL_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -86,13 +88,7 @@ public record HealthCheck(
         @Min(1) @Max(100) Integer fall,
         @DecimalMin("0.0") @DecimalMax("0.5") Double jitter,
         Optional<@DurationMin(millis = 1) @DurationMax(minutes = 1) Duration> degradedAfter,
-        Optional<
-                        @Size(max = 4096)
-                        @Pattern(
-                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
-                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
-                        String>
-                authorization,
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization,
         Optional<@Valid HttpCheck> http,
         Optional<@Valid TcpCheck> tcp,
         Optional<@Valid CertificateCheck> certificate,
@@ -105,14 +101,7 @@ public record HealthCheck(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 20)
         List<@NotNull ClusterId> dependsOn,
 
-        Optional<
-                        @Size(max = 253)
-                        @Pattern(
-                                regexp = "([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*"
-                                        + "[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?",
-                                message = "must be a host name, such as shop.example.com")
-                        String>
-                serverName,
+        Optional<@Size(max = 253) @Pattern(regexp = NodeTls.NAME, message = NodeTls.NAME_MESSAGE) String> serverName,
 
         Optional<@Valid PostgresCheck> postgresql,
 
@@ -219,11 +208,9 @@ public record HealthCheck(
     /** Returns the check with the overrides of the region applied. */
     public HealthCheck forRegion(RegionId region) {
         RegionalCheck overrides = regions.get(region);
-        return overrides == null ? this : with(overrides, authorization, Map.of());
-    }
-
-    private HealthCheck with(
-            RegionalCheck overrides, Optional<String> secret, Map<RegionId, RegionalCheck> otherRegions) {
+        if (overrides == null) {
+            return this;
+        }
         return with().port(overrides.port().or(() -> port))
                 .interval(overrides.interval().orElse(interval))
                 .fastInterval(overrides.fastInterval().or(() -> fastInterval))
@@ -231,8 +218,7 @@ public record HealthCheck(
                 .rise(overrides.rise().orElse(rise))
                 .fall(overrides.fall().orElse(fall))
                 .degradedAfter(overrides.degradedAfter().or(() -> degradedAfter))
-                .authorization(secret)
-                .regions(otherRegions)
+                .regions(Map.of())
                 .build();
     }
 

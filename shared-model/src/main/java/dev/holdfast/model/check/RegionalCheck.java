@@ -15,14 +15,4 @@ public record RegionalCheck(
         Optional<@DurationMin(millis = 10) @DurationMax(minutes = 1) Duration> timeout,
         Optional<@Min(1) @Max(100) Integer> rise,
         Optional<@Min(1) @Max(100) Integer> fall,
-        Optional<@DurationMin(millis = 1) @DurationMax(minutes = 1) Duration> degradedAfter) {
-
-    static final RegionalCheck NO_OVERRIDES = new RegionalCheck(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-}
+        Optional<@DurationMin(millis = 1) @DurationMax(minutes = 1) Duration> degradedAfter) {}

@@ -1,5 +1,7 @@
 package dev.holdfast.model.hook;
 
+import static dev.holdfast.model.hook.RestartHook.CREDENTIAL;
+import static dev.holdfast.model.hook.RestartHook.CREDENTIAL_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import jakarta.validation.constraints.NotNull;
@@ -37,13 +39,7 @@ public record FailoverHook(
         @DurationMin(millis = 100) @DurationMax(minutes = 1) Duration timeout,
         OnFailure onFailure,
 
-        Optional<
-                        @Size(max = 4096)
-                        @Pattern(
-                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
-                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
-                        String>
-                authorization) {
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization) {
 
     /** When the hook is called. */
     public enum When {

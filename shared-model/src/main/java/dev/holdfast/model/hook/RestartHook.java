@@ -28,16 +28,15 @@ public record RestartHook(
 
         @DurationMin(millis = 100) @DurationMax(hours = 1) Duration timeout,
 
-        Optional<
-                        @Size(max = 4096)
-                        @Pattern(
-                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
-                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
-                        String>
-                authorization) {
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization) {
 
     /** Replaces a secret in all output. In a declaration, it means that the stored secret is retained. */
     public static final String MASKED = "***";
+
+    /** Matches the value of an {@code Authorization} header. */
+    public static final String CREDENTIAL = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?";
+
+    public static final String CREDENTIAL_MESSAGE = "must be visible ASCII, such as \"Bearer TOKEN\"";
 
     public RestartHook {
         timeout = requireNonNullElse(timeout, Duration.ofSeconds(60));

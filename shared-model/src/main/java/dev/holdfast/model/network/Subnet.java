@@ -11,11 +11,7 @@ import java.util.Arrays;
  */
 public record Subnet(@JsonValue String value) {
 
-    /**
-     * Validates the notation.
-     *
-     * @throws IllegalArgumentException if it is invalid
-     */
+    /** Throws {@link IllegalArgumentException} if the notation is invalid. */
     @JsonCreator
     public Subnet {
         if (value == null || !isSubnet(value)) {

@@ -110,15 +110,8 @@ public record FailoverPolicy(
 
         private static final Duration DEFAULT_START_TIMEOUT = Duration.ofSeconds(30);
 
-        public static final Timing DEFAULT = new Timing(
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(10),
-                Duration.ofMinutes(5),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(1),
-                DEFAULT_START_TIMEOUT);
+        @SuppressWarnings("NullAway") // The constructor replaces null with the default.
+        public static final Timing DEFAULT = new Timing(null, null, null, null, null, null, null, null);
 
         public Timing {
             freshness = requireNonNullElse(freshness, Duration.ofSeconds(1));

@@ -1,5 +1,7 @@
 package dev.holdfast.model.policy;
 
+import static dev.holdfast.model.hook.RestartHook.CREDENTIAL;
+import static dev.holdfast.model.hook.RestartHook.CREDENTIAL_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.hook.FailoverHook;
@@ -46,13 +48,7 @@ public record WebhookSettings(
         @DurationMin(millis = 100) @DurationMax(minutes = 10)
         Duration timeout,
 
-        Optional<
-                        @Size(max = 4096)
-                        @Pattern(
-                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
-                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
-                        String>
-                authorization,
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization,
 
         FailoverPolicy.@Valid Timing timing,
         FailoverPolicy.@Valid Flapping flapping,

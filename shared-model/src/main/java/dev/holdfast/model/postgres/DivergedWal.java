@@ -15,8 +15,8 @@ public record DivergedWal(
         long epoch, Optional<Extent> extent, Optional<String> retainedDirectory, Optional<String> rejoinMethod) {
 
     /** Creates an instance without a rejoin method. */
-    public DivergedWal(long epoch, Optional<Extent> extent, Optional<String> kept) {
-        this(epoch, extent, kept, Optional.empty());
+    public DivergedWal(long epoch, Optional<Extent> extent, Optional<String> retainedDirectory) {
+        this(epoch, extent, retainedDirectory, Optional.empty());
     }
 
     /**

@@ -23,7 +23,6 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
     public static final MaintenanceTasks NONE = new MaintenanceTasks(Map.of(), Map.of(), Optional.empty());
 
     public MaintenanceTasks {
-        // Jackson passes null for an absent field.
         clones = Map.copyOf(clones);
         restarts = Map.copyOf(restarts);
     }

@@ -95,10 +95,7 @@ public record PrimaryRecord(
                 Optional.empty(),
                 Set.of(),
                 List.of(),
-                Instant.EPOCH,
-                MaintenanceTasks.NONE,
-                List.of(),
-                DriftStatus.NONE);
+                Instant.EPOCH);
     }
 
     public PrimaryRecord transitionTo(FailoverPhase next, Instant now, Optional<Rejection> reason) {

@@ -42,11 +42,7 @@ public record DisabledRegions(
         return new DisabledRegions(regions.regions(), regions.byCluster(), shares);
     }
 
-    /**
-     * Groups disabled controls by region and cluster.
-     *
-     * @param off the controls that are off
-     */
+    /** Groups the controls that are off by region and cluster. */
     public static DisabledRegions ofAll(Collection<RoutingControlId> off) {
         Set<RegionId> regions = new HashSet<>();
         Map<ClusterId, Set<RegionId>> byCluster = new HashMap<>();

@@ -73,8 +73,7 @@ public record ClusterState(
 
     private List<ClusterId> dependenciesOf(ClusterId id) {
         return cluster(id)
-                .map(clusterSnapshot ->
-                        clusterSnapshot.cluster().settings().check().dependsOn())
+                .map(snapshot -> snapshot.cluster().settings().check().dependsOn())
                 .orElse(List.of());
     }
 
@@ -108,11 +107,8 @@ public record ClusterState(
 
         /** Creates a snapshot without active spares or disabled regions. */
         public ClusterSnapshot(
-                Cluster cluster,
-                List<Node> nodes,
-                Map<NodeId, NodeHealth> health,
-                Optional<ClusterPrimary> requirePrimary) {
-            this(cluster, nodes, health, requirePrimary, Optional.empty(), Optional.empty(), Set.of());
+                Cluster cluster, List<Node> nodes, Map<NodeId, NodeHealth> health, Optional<ClusterPrimary> primary) {
+            this(cluster, nodes, health, primary, Optional.empty(), Optional.empty(), Set.of());
         }
 
         public ClusterSnapshot with(Optional<ClusterSpares> known) {
@@ -140,12 +136,12 @@ public record ClusterState(
          * @param health the verdicts on these nodes only
          */
         public static ClusterSnapshot of(
-                Cluster cluster, List<Node> nodes, List<NodeHealth> health, Optional<ClusterPrimary> requirePrimary) {
+                Cluster cluster, List<Node> nodes, List<NodeHealth> health, Optional<ClusterPrimary> primary) {
             return new ClusterSnapshot(
                     cluster,
                     nodes,
                     health.stream().collect(Collectors.toMap(NodeHealth::node, Function.identity())),
-                    requirePrimary);
+                    primary);
         }
 
         /**

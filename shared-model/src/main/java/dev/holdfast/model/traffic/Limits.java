@@ -43,8 +43,8 @@ public record Limits(
             Optional<Integer> clusterRequests,
             Boolean adaptive,
             Optional<Long> bodySize,
-            Optional<Duration> nodeSilence) {
-        this(nodeRequests, clusterRequests, adaptive, bodySize, nodeSilence, Optional.empty());
+            Optional<Duration> streamIdleTimeout) {
+        this(nodeRequests, clusterRequests, adaptive, bodySize, streamIdleTimeout, Optional.empty());
     }
 
     /** Creates limits on in-flight requests only. */

@@ -15,16 +15,15 @@ import java.util.Optional;
  * @param ca the only trusted CA certificates, in PEM format; default: the trust store of the gateway's JVM
  */
 public record NodeTls(
-        Optional<
-                        @Size(max = 253)
-                        @Pattern(
-                                regexp = "([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*"
-                                        + "[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?",
-                                message = "must be a host name, such as shop.example.com")
-                        String>
-                serverName,
+        Optional<@Size(max = 253) @Pattern(regexp = NAME, message = NAME_MESSAGE) String> serverName,
         Boolean verify,
         Optional<@Size(max = 65_536) String> ca) {
+
+    /** Matches a host name that can be sent with SNI. */
+    public static final String NAME =
+            "([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
+
+    public static final String NAME_MESSAGE = "must be a host name, such as shop.example.com";
 
     public static final NodeTls DEFAULT = new NodeTls(Optional.empty(), true, Optional.empty());
 

@@ -10,6 +10,7 @@ import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.ClusterTraffic;
@@ -29,7 +30,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -249,16 +249,10 @@ public final class ClusterStateReplica implements AutoCloseable {
             event.entry().cluster().ifPresent(changedClusters::add);
             regionsChanged |= event.entry().region().isPresent();
         }
-        Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>(current.clusters());
+        Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(current.clusters());
         for (ClusterId id : changedClusters) {
-            ClusterState.@Nullable ClusterSnapshot clusterSnapshot = view.cluster(id)
-                    .map(cluster -> view.clusterSnapshotWithoutControls(cluster))
-                    .orElse(null);
-            if (clusterSnapshot == null) {
-                clusters.remove(id);
-            } else {
-                clusters.put(id, clusterSnapshot);
-            }
+            clusters.remove(id);
+            view.cluster(id).ifPresent(cluster -> clusters.put(id, view.clusterSnapshotWithoutControls(cluster)));
         }
         // Events for routing controls name their region, and deleting a cluster also deletes its controls.
         boolean controlsChanged = regionsChanged
@@ -274,29 +268,23 @@ public final class ClusterStateReplica implements AutoCloseable {
     /** Reads the full state. */
     public static ClusterState readAll(StateView view) {
         Map<ClusterId, List<Node>> nodes = view.nodes().stream().collect(Collectors.groupingBy(Node::cluster));
-        Map<NodeId, NodeHealth> health =
-                view.health().stream().collect(Collectors.toMap(NodeHealth::node, Function.identity()));
-        Map<ClusterId, ClusterPrimary> primaries =
-                view.primaries().stream().collect(Collectors.toMap(ClusterPrimary::cluster, Function.identity()));
-        Map<ClusterId, ClusterSpares> spares =
-                view.spares().stream().collect(Collectors.toMap(ClusterSpares::cluster, Function.identity()));
-        Map<ClusterId, ClusterTraffic> traffic =
-                view.traffic().stream().collect(Collectors.toMap(ClusterTraffic::cluster, Function.identity()));
-        Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
+        Map<NodeId, NodeHealth> health = index(view.health(), NodeHealth::node);
+        Map<ClusterId, ClusterPrimary> primaries = index(view.primaries(), ClusterPrimary::cluster);
+        Map<ClusterId, ClusterSpares> spares = index(view.spares(), ClusterSpares::cluster);
+        Map<ClusterId, ClusterTraffic> traffic = index(view.traffic(), ClusterTraffic::cluster);
+        Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>();
         for (Cluster cluster : view.clusters()) {
-            List<Node> members = nodes.getOrDefault(cluster.id(), List.of());
-            clusters.put(
-                    cluster.id(),
-                    ClusterState.ClusterSnapshot.of(
-                                    cluster,
-                                    members,
-                                    members.stream()
-                                            .map(node -> health.get(node.id()))
-                                            .filter(Objects::nonNull)
-                                            .toList(),
-                                    Optional.ofNullable(primaries.get(cluster.id())))
-                            .with(Optional.ofNullable(spares.get(cluster.id())))
-                            .withTraffic(Optional.ofNullable(traffic.get(cluster.id()))));
+            ClusterId id = cluster.id();
+            List<Node> members = nodes.getOrDefault(id, List.of());
+            List<NodeHealth> verdicts = members.stream()
+                    .map(node -> health.get(node.id()))
+                    .filter(Objects::nonNull)
+                    .toList();
+            ClusterSnapshot snapshot = ClusterSnapshot.of(
+                            cluster, members, verdicts, Optional.ofNullable(primaries.get(id)))
+                    .with(Optional.ofNullable(spares.get(id)))
+                    .withTraffic(Optional.ofNullable(traffic.get(id)));
+            clusters.put(id, snapshot);
         }
         return new ClusterState(
                 view.revision(),
@@ -304,5 +292,9 @@ public final class ClusterStateReplica implements AutoCloseable {
                 clusters,
                 view.globalPause().map(GlobalPause::pause),
                 DisabledRegions.of(view.routingControls()));
+    }
+
+    private static <K, V> Map<K, V> index(List<V> values, Function<V, K> key) {
+        return values.stream().collect(Collectors.toMap(key, Function.identity()));
     }
 }

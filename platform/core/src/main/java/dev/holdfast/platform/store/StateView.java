@@ -15,6 +15,7 @@ import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
@@ -137,20 +138,19 @@ public interface StateView {
     Revision cursor(String consumer);
 
     /** Returns the cluster with its nodes, health and routing controls, or empty if it does not exist. */
-    default Optional<ClusterState.ClusterSnapshot> clusterSnapshot(ClusterId id) {
+    default Optional<ClusterSnapshot> clusterSnapshot(ClusterId id) {
         return cluster(id).map(this::clusterSnapshot);
     }
 
     /** Returns the cluster with its nodes, health and routing controls. */
-    default ClusterState.ClusterSnapshot clusterSnapshot(Cluster cluster) {
+    default ClusterSnapshot clusterSnapshot(Cluster cluster) {
         return clusterSnapshotWithoutControls(cluster)
                 .withDisabledRegions(DisabledRegions.of(routingControls()).forCluster(cluster.id()));
     }
 
     /** Returns the cluster as if every routing control were on. {@link ClusterState} applies the controls itself. */
-    default ClusterState.ClusterSnapshot clusterSnapshotWithoutControls(Cluster cluster) {
-        return ClusterState.ClusterSnapshot.of(
-                        cluster, nodesOf(cluster.id()), healthOf(cluster.id()), primary(cluster.id()))
+    default ClusterSnapshot clusterSnapshotWithoutControls(Cluster cluster) {
+        return ClusterSnapshot.of(cluster, nodesOf(cluster.id()), healthOf(cluster.id()), primary(cluster.id()))
                 .with(spares(cluster.id()))
                 .withTraffic(traffic(cluster.id()));
     }

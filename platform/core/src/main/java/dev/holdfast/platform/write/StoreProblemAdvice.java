@@ -1,11 +1,11 @@
 package dev.holdfast.platform.write;
 
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.web.ProblemWriter;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -32,26 +32,20 @@ class StoreProblemAdvice {
         log.warn("The state store is unavailable: {}", e.getMessage());
         HttpHeaders headers = new HttpHeaders();
         headers.set(HttpHeaders.RETRY_AFTER, "1");
-        return problems.problemResponse(
-                ProblemCode.STORE_UNAVAILABLE,
-                "The state store is unavailable. The change may or may not have been committed; retry with the same"
-                        + " Idempotency-Key.",
-                List.of(),
-                headers);
+        String detail = "The state store is unavailable. The change may or may not have been committed;"
+                + " retry with the same Idempotency-Key.";
+        return problems.toResponse(new ProblemException(ProblemCode.STORE_UNAVAILABLE, detail), headers);
     }
 
     @ExceptionHandler
     ResponseEntity<Object> handleStaleVersion(StaleVersionException e) {
-        return problemResponse(
+        return problems.problemResponse(
                 ProblemCode.STALE_VERSION, "The resource was modified concurrently. Read it again and retry.");
     }
 
     @ExceptionHandler
     ResponseEntity<Object> handleLeaseLost(LeaseLostException e) {
-        return problemResponse(ProblemCode.SERVICE_UNAVAILABLE, "Another replica has taken over. Retry the request.");
-    }
-
-    private ResponseEntity<Object> problemResponse(ProblemCode code, String detail) {
-        return problems.problemResponse(code, detail, List.of(), new HttpHeaders());
+        return problems.problemResponse(
+                ProblemCode.SERVICE_UNAVAILABLE, "Another replica has taken over. Retry the request.");
     }
 }

@@ -75,7 +75,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
         private void countBytes(int bytes) throws IOException {
             read += bytes;
             if (read > MAX_BODY_BYTES) {
-                throw new BodyTooLargeException(MAX_BODY_BYTES);
+                throw new BodyTooLargeException();
             }
         }
 
@@ -92,6 +92,16 @@ final class BodyLimitFilter extends OncePerRequestFilter {
         @Override
         public void setReadListener(ReadListener listener) {
             body.setReadListener(listener);
+        }
+    }
+
+    /** Indicates that a request body exceeded the limit while it was being read. */
+    static final class BodyTooLargeException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        BodyTooLargeException() {
+            super("the body is larger than " + MAX_BODY_BYTES + " bytes");
         }
     }
 }

@@ -90,13 +90,8 @@ class OpenApiCustomizers {
     }
 
     private static ApiResponse problemResponse(String description) {
-        return new ApiResponse()
-                .description(description)
-                .content(new Content()
-                        .addMediaType(
-                                Problem.MEDIA_TYPE,
-                                new MediaType()
-                                        .schema(new Schema<>()
-                                                .$ref("#/components/schemas/" + Problem.class.getName()))));
+        Schema<?> problem = new Schema<>().$ref("#/components/schemas/" + Problem.class.getName());
+        Content content = new Content().addMediaType(Problem.MEDIA_TYPE, new MediaType().schema(problem));
+        return new ApiResponse().description(description).content(content);
     }
 }

@@ -74,16 +74,16 @@ public record Preconditions(Optional<Set<String>> ifMatch, boolean onlyCreate) {
         if (ifMatch.isEmpty()) {
             return;
         }
-        boolean matches = current.map(
-                        version -> ifMatch.get().contains(ANY) || ifMatch.get().contains(VersionTag.of(version)))
-                .orElse(false);
-        if (!matches) {
+        if (current.isEmpty()) {
+            throw ProblemException.ofField(
+                    ProblemCode.STALE_VERSION, HttpHeaders.IF_MATCH, resource + " does not exist");
+        }
+        String tag = VersionTag.of(current.get());
+        if (!ifMatch.get().contains(ANY) && !ifMatch.get().contains(tag)) {
             throw ProblemException.ofField(
                     ProblemCode.STALE_VERSION,
                     HttpHeaders.IF_MATCH,
-                    current.map(version -> resource + " now has the ETag " + VersionTag.of(version)
-                                    + "; read it again and retry the change")
-                            .orElse(resource + " does not exist"));
+                    resource + " now has the ETag " + tag + "; read it again and retry the change");
         }
     }
 }

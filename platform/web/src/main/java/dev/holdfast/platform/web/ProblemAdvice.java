@@ -54,7 +54,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     @ExceptionHandler
     ResponseEntity<Object> handleUnexpected(Exception e) {
         log.error("a request failed unexpectedly", e);
-        return problemResponse(
+        return problems.problemResponse(
                 ProblemCode.INTERNAL_ERROR, "An unexpected error occurred. Search the log for the trace ID.");
     }
 
@@ -62,8 +62,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     protected ResponseEntity<Object> handleHttpMessageNotReadable(
             HttpMessageNotReadableException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof BodyTooLargeException) {
-                return problemResponse(ProblemCode.DOCUMENT_TOO_LARGE, BodyLimitFilter.tooLargeMessage());
+            if (cause instanceof BodyLimitFilter.BodyTooLargeException) {
+                return problems.problemResponse(ProblemCode.DOCUMENT_TOO_LARGE, BodyLimitFilter.tooLargeMessage());
             }
             if (cause instanceof ProblemException problem) {
                 return handleProblem(problem);
@@ -84,11 +84,9 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                         error.getField(), expectedFormatMessage(error.unwrap(TypeMismatchException.class))))
                 .toList();
         if (!unreadable.isEmpty()) {
-            return problems.problemResponse(
-                    ProblemCode.MALFORMED_REQUEST,
-                    unreadable.getFirst().field() + ": " + unreadable.getFirst().message(),
-                    unreadable,
-                    new HttpHeaders());
+            String detail =
+                    unreadable.getFirst().field() + ": " + unreadable.getFirst().message();
+            return handleProblem(new ProblemException(ProblemCode.MALFORMED_REQUEST, detail, unreadable));
         }
         Stream<FieldError> fields = e.getBindingResult().getFieldErrors().stream()
                 .map(error -> new FieldError(error.getField(), message(error)));
@@ -108,7 +106,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     protected ResponseEntity<Object> handleExceptionInternal(
             Exception e, @Nullable Object body, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         if (e instanceof MissingRequestValueException missing) {
-            return problemResponse(
+            return problems.problemResponse(
                     ProblemCode.MALFORMED_REQUEST,
                     String.valueOf(missing.getBody().getDetail()));
         }
@@ -124,7 +122,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         if (code == ProblemCode.INTERNAL_ERROR) {
             return handleUnexpected(e);
         }
-        return problems.problemResponse(code, detail(code, headers), List.of(), headers);
+        return problems.toResponse(new ProblemException(code, detail(code, headers)), headers);
     }
 
     private static String detail(ProblemCode code, HttpHeaders headers) {
@@ -142,7 +140,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         String detail = errors.size() == 1
                 ? errors.getFirst().field() + ": " + errors.getFirst().message()
                 : errors.size() + " fields failed validation; see errors.";
-        return problems.problemResponse(ProblemCode.VALIDATION_FAILED, detail, errors, new HttpHeaders());
+        return handleProblem(new ProblemException(ProblemCode.VALIDATION_FAILED, detail, errors));
     }
 
     private static Stream<FieldError> fieldErrors(ParameterValidationResult result) {
@@ -174,9 +172,5 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     private ResponseEntity<Object> fieldProblem(ProblemCode code, String field, String message) {
         return handleProblem(ProblemException.ofField(code, field, message));
-    }
-
-    private ResponseEntity<Object> problemResponse(ProblemCode code, String detail) {
-        return problems.problemResponse(code, detail, List.of(), new HttpHeaders());
     }
 }

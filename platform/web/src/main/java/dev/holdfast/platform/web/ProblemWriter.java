@@ -1,6 +1,5 @@
 package dev.holdfast.platform.web;
 
-import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.Problem;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -32,12 +31,11 @@ public final class ProblemWriter {
         return toResponse(problem, new HttpHeaders());
     }
 
-    public ResponseEntity<Object> problemResponse(
-            ProblemCode code, String detail, List<FieldError> errors, HttpHeaders headers) {
-        return toResponse(new ProblemException(code, detail, errors), headers);
+    public ResponseEntity<Object> problemResponse(ProblemCode code, String detail) {
+        return toResponse(new ProblemException(code, detail));
     }
 
-    private ResponseEntity<Object> toResponse(ProblemException problem, HttpHeaders headers) {
+    public ResponseEntity<Object> toResponse(ProblemException problem, HttpHeaders headers) {
         HttpHeaders all = new HttpHeaders();
         all.putAll(headers);
         all.setContentType(MediaType.APPLICATION_PROBLEM_JSON);

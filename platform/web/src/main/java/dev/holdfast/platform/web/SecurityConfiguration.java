@@ -23,6 +23,7 @@ import org.springframework.security.oauth2.core.OAuth2TokenIntrospectionClaimNam
 import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
 
 /** Requires a bearer token with the scope that {@link RequiredScope} specifies for each request. */
@@ -44,6 +45,8 @@ class SecurityConfiguration {
 
     @Bean
     SecurityFilterChain controlApi(HttpSecurity http, ProblemWriter problems) throws Exception {
+        AccessDeniedHandler forbidden = (request, response, e) -> problems.write(
+                response, ProblemCode.FORBIDDEN, missingScopeMessage(request.getMethod(), request.getRequestURI()));
         return http.authorizeHttpRequests(requests -> requests.anyRequest().access(byRequiredScope()))
                 .oauth2ResourceServer(server -> server.opaqueToken(tokens -> {})
                         .authenticationEntryPoint((request, response, e) -> {
@@ -53,14 +56,8 @@ class SecurityConfiguration {
                                     ProblemCode.UNAUTHENTICATED,
                                     "Send the header \"Authorization: Bearer TOKEN\" with a valid token.");
                         })
-                        .accessDeniedHandler((request, response, e) -> problems.write(
-                                response,
-                                ProblemCode.FORBIDDEN,
-                                missingScopeMessage(request.getMethod(), request.getRequestURI()))))
-                .exceptionHandling(handling -> handling.accessDeniedHandler((request, response, e) -> problems.write(
-                        response,
-                        ProblemCode.FORBIDDEN,
-                        missingScopeMessage(request.getMethod(), request.getRequestURI()))))
+                        .accessDeniedHandler(forbidden))
+                .exceptionHandling(handling -> handling.accessDeniedHandler(forbidden))
                 .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 // Cookies are never used for authentication, so CSRF protection is unnecessary.
                 .csrf(AbstractHttpConfigurer::disable)
@@ -77,11 +74,8 @@ class SecurityConfiguration {
     }
 
     private static String missingScopeMessage(String method, String path) {
-        return "%s %s requires a token with the scope %s."
-                .formatted(
-                        method,
-                        path,
-                        RequiredScope.of(method, path).map(Scope::id).orElse("read"));
+        String scope = RequiredScope.of(method, path).map(Scope::id).orElse("read");
+        return "%s %s requires a token with the scope %s.".formatted(method, path, scope);
     }
 
     private static DefaultOAuth2AuthenticatedPrincipal toPrincipal(TokenHolder holder) {

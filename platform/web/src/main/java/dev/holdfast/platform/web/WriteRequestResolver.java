@@ -5,7 +5,6 @@ import dev.holdfast.api.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpHeaders;
@@ -43,7 +42,7 @@ final class WriteRequestResolver implements HandlerMethodArgumentResolver {
                 requestTarget(request),
                 Preconditions.parse(
                         headerValues(request, HttpHeaders.IF_MATCH), headerValues(request, HttpHeaders.IF_NONE_MATCH)),
-                parseDryRun(Optional.ofNullable(request.getParameter(DRY_RUN))));
+                parseDryRun(request.getParameter(DRY_RUN)));
     }
 
     private static String requestTarget(HttpServletRequest request) {
@@ -51,14 +50,11 @@ final class WriteRequestResolver implements HandlerMethodArgumentResolver {
         return request.getQueryString() == null ? path : path + "?" + request.getQueryString();
     }
 
-    private static boolean parseDryRun(Optional<String> given) {
-        return given.map(value -> switch (value) {
-                    case "true" -> true;
-                    case "false" -> false;
-                    default ->
-                        throw ProblemException.ofField(ProblemCode.MALFORMED_REQUEST, DRY_RUN, "must be true or false");
-                })
-                .orElse(false);
+    private static boolean parseDryRun(@Nullable String value) {
+        if (value != null && !value.equals("true") && !value.equals("false")) {
+            throw ProblemException.ofField(ProblemCode.MALFORMED_REQUEST, DRY_RUN, "must be true or false");
+        }
+        return "true".equals(value);
     }
 
     private static List<String> headerValues(HttpServletRequest request, String name) {

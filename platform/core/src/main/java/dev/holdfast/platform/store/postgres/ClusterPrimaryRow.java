@@ -10,9 +10,11 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "cluster_primary")
@@ -59,5 +61,10 @@ class ClusterPrimaryRow {
                 Optional.ofNullable(scheduled).map(json -> ColumnCodec.read(json, ScheduledSwitchover.class)),
                 hooks == null ? HookRuns.NONE : ColumnCodec.read(hooks, HookRuns.class),
                 new Revision(version));
+    }
+
+    interface Queries extends Repository<ClusterPrimaryRow, String> {
+
+        List<ClusterPrimaryRow> findAllByOrderByCluster();
     }
 }

@@ -7,7 +7,9 @@ import dev.holdfast.model.topology.ClusterSettings;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.List;
 import org.hibernate.annotations.ColumnTransformer;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "cluster")
@@ -32,5 +34,10 @@ class ClusterRow {
 
     Cluster toCluster() {
         return new Cluster(new ClusterId(id), ColumnCodec.read(settings, ClusterSettings.class), new Revision(version));
+    }
+
+    interface Queries extends Repository<ClusterRow, String> {
+
+        List<ClusterRow> findAllByOrderById();
     }
 }

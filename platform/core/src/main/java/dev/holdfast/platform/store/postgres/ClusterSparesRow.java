@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "cluster_spares")
@@ -63,5 +64,10 @@ class ClusterSparesRow {
                 Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
                 pendingWork == null ? PendingSpareWork.NONE : ColumnCodec.read(pendingWork, PendingSpareWork.class),
                 new Revision(version));
+    }
+
+    interface Queries extends Repository<ClusterSparesRow, String> {
+
+        List<ClusterSparesRow> findAllByOrderByCluster();
     }
 }

@@ -8,9 +8,11 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "cluster_traffic")
@@ -45,5 +47,10 @@ class ClusterTrafficRow {
                 Optional.ofNullable(fault).map(json -> ColumnCodec.read(json, Fault.class)),
                 new Revision(cachePurged),
                 new Revision(version));
+    }
+
+    interface Queries extends Repository<ClusterTrafficRow, String> {
+
+        List<ClusterTrafficRow> findAllByOrderByCluster();
     }
 }

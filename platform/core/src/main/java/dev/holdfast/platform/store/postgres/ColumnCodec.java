@@ -1,10 +1,8 @@
 package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.platform.store.operation.OperationStep;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Map;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
@@ -25,10 +23,6 @@ final class ColumnCodec {
 
     private static final TypeReference<Map<String, Object>> VALUES = new TypeReference<>() {};
 
-    private static final TypeReference<List<OperationStep>> STEPS = new TypeReference<>() {};
-
-    private static final TypeReference<List<Instant>> INSTANTS = new TypeReference<>() {};
-
     private ColumnCodec() {}
 
     static String write(Object document) {
@@ -41,14 +35,6 @@ final class ColumnCodec {
 
     static Map<String, Object> readValues(String json) {
         return JSON.readValue(json, VALUES);
-    }
-
-    static List<OperationStep> readSteps(String json) {
-        return JSON.readValue(json, STEPS);
-    }
-
-    static List<Instant> readInstants(String json) {
-        return JSON.readValue(json, INSTANTS);
     }
 
     static <T> T read(String json, Class<T> type) {

@@ -6,14 +6,23 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.journal.JournalEventType;
+import dev.holdfast.model.journal.JournalFilter;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import jakarta.persistence.criteria.Predicate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.domain.Specification;
+import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "journal")
@@ -76,5 +85,28 @@ class JournalRow {
                 message,
                 ColumnCodec.readValues(evidence));
         return new JournalEvent(new Revision(revision), at, Optional.ofNullable(traceId), entry);
+    }
+
+    static Specification<JournalRow> filterSpecification(JournalFilter filter, Optional<Revision> before) {
+        return (row, query, criteria) -> {
+            List<Predicate> predicates = new ArrayList<>();
+            if (!filter.types().isEmpty()) {
+                predicates.add(row.get("type")
+                        .in(filter.types().stream().map(JournalEventType::name).toList()));
+            }
+            filter.region().ifPresent(region -> predicates.add(criteria.equal(row.get("region"), region.value())));
+            filter.cluster().ifPresent(cluster -> predicates.add(criteria.equal(row.get("cluster"), cluster.value())));
+            filter.node().ifPresent(node -> predicates.add(criteria.equal(row.get("node"), node.value())));
+            filter.actor().ifPresent(actor -> predicates.add(criteria.equal(row.get("actor"), actor)));
+            filter.from().ifPresent(from -> predicates.add(criteria.greaterThanOrEqualTo(row.get("at"), from)));
+            filter.to().ifPresent(to -> predicates.add(criteria.lessThan(row.get("at"), to)));
+            before.ifPresent(next -> predicates.add(criteria.lessThan(row.get("revision"), next.value())));
+            return criteria.and(predicates);
+        };
+    }
+
+    interface Queries extends Repository<JournalRow, Long>, JpaSpecificationExecutor<JournalRow> {
+
+        List<JournalRow> findByRevisionGreaterThanOrderByRevision(long revision, Limit limit);
     }
 }

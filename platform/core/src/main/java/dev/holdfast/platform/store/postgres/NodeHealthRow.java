@@ -11,8 +11,11 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "node_health")
@@ -63,5 +66,15 @@ class NodeHealthRow {
                 reason,
                 new Revision(version),
                 degraded);
+    }
+
+    interface Queries extends Repository<NodeHealthRow, String> {
+
+        List<NodeHealthRow> findAllByOrderByNode();
+
+        @Query("""
+            select health from NodeHealthRow health, NodeRow node
+            where node.id = health.node and node.cluster = :cluster order by health.node""")
+        List<NodeHealthRow> findByCluster(String cluster);
     }
 }

@@ -16,10 +16,13 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "node")
@@ -110,5 +113,16 @@ class NodeRow {
                 adminState,
                 Optional.ofNullable(synchronizedIn),
                 new Revision(version));
+    }
+
+    interface Queries extends Repository<NodeRow, String> {
+
+        List<NodeRow> findAllByOrderById();
+
+        List<NodeRow> findByClusterOrderById(String cluster);
+
+        /** An array is a single bind parameter, regardless of the number of IDs. */
+        @Query(nativeQuery = true, value = "SELECT * FROM node WHERE id = ANY(:ids) ORDER BY id")
+        List<NodeRow> findByIds(String[] ids);
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.OperationSubject;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -16,12 +17,15 @@ import jakarta.persistence.Table;
 import jakarta.persistence.criteria.Predicate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.domain.Specification;
+import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "operation")
@@ -104,7 +108,7 @@ class OperationRow {
                 Optional.ofNullable(parent).map(OperationId::new),
                 state,
                 ColumnCodec.readValues(parameters),
-                ColumnCodec.readSteps(steps),
+                List.of(ColumnCodec.read(steps, OperationStep[].class)),
                 startedBy,
                 startedAt,
                 Optional.ofNullable(endedAt),
@@ -123,5 +127,10 @@ class OperationRow {
             before.ifPresent(next -> predicates.add(criteria.lessThan(row.get("version"), next.value())));
             return criteria.and(predicates);
         };
+    }
+
+    interface Queries extends Repository<OperationRow, UUID>, JpaSpecificationExecutor<OperationRow> {
+
+        List<OperationRow> findByStateInOrderByStartedAtAscIdAsc(Collection<OperationState> states);
     }
 }

@@ -14,9 +14,10 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.List;
 import org.hibernate.annotations.ColumnTransformer;
-import org.jspecify.annotations.Nullable;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "opinion")
@@ -43,9 +44,7 @@ class OpinionRow {
     OpinionRow() {}
 
     OpinionRow(NodeOpinion opinion) {
-        this.key = new Key();
-        this.key.node = opinion.node().value();
-        this.key.observer = opinion.observer().value();
+        this.key = new Key(opinion.node().value(), opinion.observer().value());
         this.opinion = opinion.opinion();
         this.since = ColumnCodec.truncateToMicros(opinion.since());
         this.evidence = ColumnCodec.write(opinion.evidence());
@@ -55,35 +54,33 @@ class OpinionRow {
 
     NodeOpinion toOpinion() {
         return new NodeOpinion(
-                new ObserverId(key.observer),
-                new NodeId(key.node),
+                new ObserverId(key.observer()),
+                new NodeId(key.node()),
                 opinion,
                 since,
                 ColumnCodec.read(evidence, ProbeResult.class),
-                ColumnCodec.readInstants(falls),
+                List.of(ColumnCodec.read(falls, Instant[].class)),
                 Duration.ofMillis(failedForMillis));
     }
 
     @Embeddable
-    static class Key {
+    record Key(
+            @Column(name = "node_id") String node,
+            @Column(name = "observer_id") String observer) {}
 
-        @Column(name = "node_id")
-        String node;
+    interface Queries extends Repository<OpinionRow, Key> {
 
-        @Column(name = "observer_id")
-        String observer;
+        @Query("from OpinionRow opinion order by opinion.key.node, opinion.key.observer")
+        List<OpinionRow> findAllOrdered();
 
-        @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
-        Key() {}
+        @Query("""
+        from OpinionRow opinion
+        where opinion.key.node in (select down.key.node from OpinionRow down where down.opinion = 'DOWN')
+        order by opinion.key.node, opinion.key.observer\
+        """)
+        List<OpinionRow> findBySuspectNodes();
 
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Key key && key.node.equals(node) && key.observer.equals(observer);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(node, observer);
-        }
+        @Query("from OpinionRow opinion where opinion.key.node = :node order by opinion.key.observer")
+        List<OpinionRow> findByNode(String node);
     }
 }

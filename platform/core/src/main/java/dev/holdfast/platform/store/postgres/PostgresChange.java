@@ -54,7 +54,6 @@ final class PostgresChange extends PostgresView implements StateChange {
      */
     private static final Duration MAX_DURATION = Duration.ofSeconds(3);
 
-    private final StoreTables tables;
     private final LongSupplier nanoClock;
     private final long lockedAt;
     private final Revision before;
@@ -62,7 +61,6 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     PostgresChange(StoreTables tables, Duration observerTtl, RevisionCounter locked, LongSupplier nanoClock) {
         super(tables, observerTtl, locked);
-        this.tables = tables;
         this.nanoClock = nanoClock;
         this.lockedAt = nanoClock.getAsLong();
         this.before = locked.revision();
@@ -73,8 +71,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     void finish() {
         checkDeadline();
         if (latest.isAfter(before)) {
-            tables.jdbc()
-                    .sql("""
+            jdbc.sql("""
                         WITH advanced AS (UPDATE revision_counter SET value = :latest RETURNING value)
                         SELECT pg_notify(:channel, value::text) FROM advanced\
                         """)
@@ -107,8 +104,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         List<ZoneId> storedZones = stored.map(Region::zones).orElse(List.of());
         storedZones.stream()
                 .filter(zone -> !next.zones().contains(zone))
-                .forEach(zone -> tables.jdbc()
-                        .sql("DELETE FROM zone WHERE region_id = :region AND id = :zone")
+                .forEach(zone -> jdbc.sql("DELETE FROM zone WHERE region_id = :region AND id = :zone")
                         .param("region", next.id().value())
                         .param("zone", zone.value())
                         .update());
@@ -162,8 +158,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         }
         checkDeadline();
         // Use a single statement: writing the largest cluster row by row would hold the lock for seconds.
-        tables.jdbc()
-                .sql("""
+        jdbc.sql("""
                     INSERT INTO node (id, cluster_id, region_id, zone_id, host, port, weight, failover, labels,
                         admin_state, synchronized_in, version)
                     SELECT id, cluster, region, zone, host, port, weight, failover, labels,
@@ -187,8 +182,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     private Map<String, Revision> versions(List<NodeId> nodes) {
         Map<String, Revision> versions = new HashMap<>();
-        tables.jdbc()
-                .sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
+        jdbc.sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
                 .param("ids", toIdArray(nodes))
                 .query((ResultSet row) -> {
                     versions.put(row.getString("id"), new Revision(row.getLong("version")));
@@ -207,8 +201,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         requireRecorded();
         checkDeadline();
         if (!nodes.isEmpty()) {
-            tables.jdbc()
-                    .sql("DELETE FROM node WHERE id = ANY(:ids)")
+            jdbc.sql("DELETE FROM node WHERE id = ANY(:ids)")
                     .param("ids", toIdArray(nodes))
                     .update();
             tables.entities().clear();
@@ -256,8 +249,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         requireVersion("global pause", globalPause().map(GlobalPause::version), pause.version());
         checkDeadline();
         GlobalPause next = pause.withVersion(latest);
-        tables.jdbc()
-                .sql("""
+        jdbc.sql("""
                     INSERT INTO failover_pause (pause, version) VALUES (CAST(:pause AS jsonb), :version)
                     ON CONFLICT (singleton) DO UPDATE SET pause = excluded.pause, version = excluded.version\
                     """)
@@ -271,7 +263,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public void deleteGlobalPause() {
         requireRecorded();
         checkDeadline();
-        tables.jdbc().sql("DELETE FROM failover_pause").update();
+        jdbc.sql("DELETE FROM failover_pause").update();
     }
 
     @Override
@@ -279,8 +271,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         requireVersion("routing control " + control.id(), versionOf(control), control.version());
         checkDeadline();
         RoutingControl next = control.withVersion(latest);
-        tables.jdbc()
-                .sql("""
+        jdbc.sql("""
                     INSERT INTO routing_control (id, region_id, cluster_id, control, version)
                     VALUES (:id, :region, :cluster, CAST(:control AS jsonb), :version)
                     ON CONFLICT (id) DO UPDATE SET control = excluded.control, version = excluded.version\
@@ -295,8 +286,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     private Optional<Revision> versionOf(RoutingControl control) {
-        return tables.jdbc()
-                .sql("SELECT version FROM routing_control WHERE id = :id")
+        return jdbc.sql("SELECT version FROM routing_control WHERE id = :id")
                 .param("id", control.id().value())
                 .query(Long.class)
                 .optional()
@@ -306,9 +296,8 @@ final class PostgresChange extends PostgresView implements StateChange {
     @Override
     public <T> T put(ResourceType<T> type, T resource) {
         ResourceType.Id id = type.idOf(resource);
-        Optional<Revision> stored = Optional.ofNullable(
-                        tables.entities().find(ResourceRow.class, ResourceRow.Key.of(id)))
-                .map(row -> new Revision(row.version));
+        Optional<Revision> stored =
+                find(ResourceRow.class, ResourceRow.Key.of(id)).map(row -> new Revision(row.version));
         requireVersion(id.toString(), stored, type.version().apply(resource));
         T next = type.withVersion().apply(resource, latest);
         write(stored.isPresent(), new ResourceRow(type, next));
@@ -337,8 +326,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void advanceSchedule(String schedule) {
-        tables.jdbc()
-                .sql("""
+        jdbc.sql("""
             INSERT INTO operation_schedule (name, scheduled_until) VALUES (:name, :now)
             ON CONFLICT (name) DO UPDATE SET scheduled_until = excluded.scheduled_until""")
                 .param("name", schedule)
@@ -352,13 +340,12 @@ final class PostgresChange extends PostgresView implements StateChange {
                 .anyMatch(stored -> stored.observer().equals(opinion.observer()));
         OpinionRow row = new OpinionRow(opinion);
         write(known, row);
-        tables.jdbc()
-                .sql("""
+        jdbc.sql("""
                     INSERT INTO observation (node_id, observer_id, opinion, since, evidence, recorded_at)
                     VALUES (:node, :observer, :opinion, :since, CAST(:evidence AS jsonb), :now)\
                     """)
-                .param("node", row.key.node)
-                .param("observer", row.key.observer)
+                .param("node", row.key.node())
+                .param("observer", row.key.observer())
                 .param("opinion", row.opinion.name())
                 .param("since", row.since.atOffset(ZoneOffset.UTC))
                 .param("evidence", row.evidence)
@@ -368,8 +355,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void withdrawOpinion(ObserverId observer, NodeId node) {
-        tables.jdbc()
-                .sql("DELETE FROM opinion WHERE observer_id = :observer AND node_id = :node")
+        jdbc.sql("DELETE FROM opinion WHERE observer_id = :observer AND node_id = :node")
                 .param("observer", observer.value())
                 .param("node", node.value())
                 .update();
@@ -377,8 +363,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void markIsolated(ObserverId observer, boolean isolated) {
-        tables.jdbc()
-                .sql(
+        jdbc.sql(
                         isolated
                                 ? "INSERT INTO observer_isolation (observer_id) VALUES (:id) ON CONFLICT DO NOTHING"
                                 : "DELETE FROM observer_isolation WHERE observer_id = :id")
@@ -393,8 +378,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void putIdempotencyRecord(IdempotencyRecord response) {
-        tables.jdbc()
-                .sql("""
+        jdbc.sql("""
                     INSERT INTO idempotency_key (service, key, request_digest, status, headers, body, at)
                     VALUES (:service, :key, :requestDigest, :status, :headers, :body, :at)
                     ON CONFLICT (service, key) DO UPDATE SET request_digest = excluded.request_digest,
@@ -413,22 +397,17 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void advanceCursor(String consumer, Revision to) {
-        tables.jdbc()
-                .sql("""
+        jdbc.sql("""
             INSERT INTO journal_cursor (consumer, revision) VALUES (:consumer, :to)
             ON CONFLICT (consumer)
             DO UPDATE SET revision = greatest(journal_cursor.revision, excluded.revision)\
-            """)
-                .param("consumer", consumer)
-                .param("to", to.value())
-                .update();
+            """).param("consumer", consumer).param("to", to.value()).update();
     }
 
     @Override
     public void requireLease(Lease lease) {
         // The row lock prevents the lease from being granted to another holder before this change commits.
-        boolean isLatestGrant = tables.jdbc()
-                .sql("""
+        boolean isLatestGrant = jdbc.sql("""
                     SELECT true FROM lease
                     WHERE name = :name AND holder = :holder AND fencing_token = :token FOR KEY SHARE\
                     """)
@@ -484,7 +463,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     private void delete(String sql, String id) {
         checkDeadline();
-        tables.jdbc().sql(sql).param("id", id).update();
+        jdbc.sql(sql).param("id", id).update();
         tables.entities().clear();
     }
 }

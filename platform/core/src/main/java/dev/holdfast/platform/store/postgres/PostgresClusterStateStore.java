@@ -4,6 +4,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.postgres.PostgresView.RevisionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -47,7 +48,7 @@ final class PostgresClusterStateStore implements ClusterStateStore {
     @Override
     public <T> T read(Function<? super StateView, ? extends T> query) {
         return transactions.read(
-                () -> query.apply(new PostgresView(tables, observerTtl, PostgresView.RevisionCounter.read(tables))));
+                () -> query.apply(new PostgresView(tables, observerTtl, RevisionCounter.read(tables.jdbc()))));
     }
 
     @Override
@@ -61,7 +62,7 @@ final class PostgresClusterStateStore implements ClusterStateStore {
     }
 
     private <T> T apply(Function<? super StateChange, ? extends T> work) {
-        PostgresView.RevisionCounter locked = lockWait.record(() -> PostgresView.RevisionCounter.lock(tables));
+        RevisionCounter locked = lockWait.record(() -> RevisionCounter.lock(tables.jdbc()));
         Timer.Sample held = Timer.start();
         try {
             PostgresChange change = new PostgresChange(tables, observerTtl, locked, nanoClock);

@@ -60,7 +60,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 @ConditionalOnMissingBean(ClusterStateStore.class)
 @EnableConfigurationProperties(StoreProperties.class)
 @EntityScan(basePackageClasses = PostgresStoreAutoConfiguration.class)
-@EnableJpaRepositories(basePackageClasses = PostgresStoreAutoConfiguration.class)
+@EnableJpaRepositories(basePackageClasses = PostgresStoreAutoConfiguration.class, considerNestedRepositories = true)
 @Import(StoreTables.class)
 public class PostgresStoreAutoConfiguration {
 

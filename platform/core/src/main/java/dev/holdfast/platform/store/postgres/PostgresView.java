@@ -33,9 +33,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Sort;
+import org.springframework.data.jpa.domain.Specification;
+import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The cluster state as seen by one transaction. */
 class PostgresView implements StateView {
@@ -44,13 +48,15 @@ class PostgresView implements StateView {
             .filter(state -> !state.isFinal())
             .collect(Collectors.toUnmodifiableSet());
 
-    private final StoreTables tables;
+    final StoreTables tables;
+    final JdbcClient jdbc;
     private final Duration observerTtl;
     private final Instant now;
     private final Revision revision;
 
     PostgresView(StoreTables tables, Duration observerTtl, RevisionCounter counter) {
         this.tables = tables;
+        this.jdbc = tables.jdbc();
         this.observerTtl = observerTtl;
         this.now = counter.now;
         this.revision = counter.revision;
@@ -60,21 +66,20 @@ class PostgresView implements StateView {
     record RevisionCounter(Revision revision, Instant now) {
 
         /** Reads the counter without waiting for changes. */
-        static RevisionCounter read(StoreTables tables) {
-            return query(tables, "SELECT value, clock_timestamp() AS now FROM revision_counter");
+        static RevisionCounter read(JdbcClient jdbc) {
+            return query(jdbc, "SELECT value, clock_timestamp() AS now FROM revision_counter");
         }
 
         /** Locks the counter, which serializes changes. The clock is read only after the lock is acquired. */
-        static RevisionCounter lock(StoreTables tables) {
-            return query(tables, """
+        static RevisionCounter lock(JdbcClient jdbc) {
+            return query(jdbc, """
                 WITH locked AS MATERIALIZED (SELECT value FROM revision_counter FOR UPDATE)
                 SELECT value, clock_timestamp() AS now FROM locked\
                 """);
         }
 
-        private static RevisionCounter query(StoreTables tables, String sql) {
-            return tables.jdbc()
-                    .sql(sql)
+        private static RevisionCounter query(JdbcClient jdbc, String sql) {
+            return jdbc.sql(sql)
                     .query((row, number) -> new RevisionCounter(
                             new Revision(row.getLong("value")),
                             row.getObject("now", OffsetDateTime.class).toInstant()))
@@ -95,7 +100,7 @@ class PostgresView implements StateView {
     @Override
     public List<Region> regions() {
         Map<String, List<ZoneRow>> zones =
-                tables.zones().findAllOrdered().stream().collect(Collectors.groupingBy(zone -> zone.key.region));
+                tables.zones().findAllOrdered().stream().collect(Collectors.groupingBy(zone -> zone.key.region()));
         return tables.regions().findAllByOrderById().stream()
                 .map(region -> region.toRegion(zones.getOrDefault(region.id, List.of())))
                 .toList();
@@ -109,9 +114,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<Cluster> clusters() {
-        return tables.clusters().findAllByOrderById().stream()
-                .map(ClusterRow::toCluster)
-                .toList();
+        return map(tables.clusters().findAllByOrderById(), ClusterRow::toCluster);
     }
 
     @Override
@@ -121,14 +124,12 @@ class PostgresView implements StateView {
 
     @Override
     public List<Node> nodes() {
-        return tables.nodes().findAllByOrderById().stream().map(NodeRow::toNode).toList();
+        return map(tables.nodes().findAllByOrderById(), NodeRow::toNode);
     }
 
     @Override
     public List<Node> nodesOf(ClusterId cluster) {
-        return tables.nodes().findByClusterOrderById(cluster.value()).stream()
-                .map(NodeRow::toNode)
-                .toList();
+        return map(tables.nodes().findByClusterOrderById(cluster.value()), NodeRow::toNode);
     }
 
     @Override
@@ -138,23 +139,17 @@ class PostgresView implements StateView {
 
     @Override
     public List<Node> nodes(Collection<NodeId> ids) {
-        return tables.nodes().findByIds(toIdArray(ids)).stream()
-                .map(NodeRow::toNode)
-                .toList();
+        return map(tables.nodes().findByIds(toIdArray(ids)), NodeRow::toNode);
     }
 
     @Override
     public List<NodeHealth> health() {
-        return tables.health().findAllByOrderByNode().stream()
-                .map(NodeHealthRow::toHealth)
-                .toList();
+        return map(tables.health().findAllByOrderByNode(), NodeHealthRow::toHealth);
     }
 
     @Override
     public List<NodeHealth> healthOf(ClusterId cluster) {
-        return tables.health().findByCluster(cluster.value()).stream()
-                .map(NodeHealthRow::toHealth)
-                .toList();
+        return map(tables.health().findByCluster(cluster.value()), NodeHealthRow::toHealth);
     }
 
     @Override
@@ -164,9 +159,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<ClusterPrimary> primaries() {
-        return tables.primaries().findAllByOrderByCluster().stream()
-                .map(ClusterPrimaryRow::toPrimary)
-                .toList();
+        return map(tables.primaries().findAllByOrderByCluster(), ClusterPrimaryRow::toPrimary);
     }
 
     @Override
@@ -176,9 +169,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<ClusterSpares> spares() {
-        return tables.spares().findAllByOrderByCluster().stream()
-                .map(ClusterSparesRow::toSpares)
-                .toList();
+        return map(tables.spares().findAllByOrderByCluster(), ClusterSparesRow::toSpares);
     }
 
     @Override
@@ -188,9 +179,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<ClusterTraffic> traffic() {
-        return tables.traffic().findAllByOrderByCluster().stream()
-                .map(ClusterTrafficRow::toTraffic)
-                .toList();
+        return map(tables.traffic().findAllByOrderByCluster(), ClusterTrafficRow::toTraffic);
     }
 
     @Override
@@ -200,8 +189,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<GlobalPause> globalPause() {
-        return tables.jdbc()
-                .sql("SELECT pause, version FROM failover_pause")
+        return jdbc.sql("SELECT pause, version FROM failover_pause")
                 .query((row, number) -> new GlobalPause(
                         ColumnCodec.read(row.getString("pause"), ClusterPrimary.Pause.class),
                         new Revision(row.getLong("version"))))
@@ -210,8 +198,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<RoutingControl> routingControls() {
-        return tables.jdbc()
-                .sql("SELECT control FROM routing_control ORDER BY id")
+        return jdbc.sql("SELECT control FROM routing_control ORDER BY id")
                 .query((row, number) -> ColumnCodec.read(row.getString("control"), RoutingControl.class))
                 .list();
     }
@@ -224,38 +211,29 @@ class PostgresView implements StateView {
     @Override
     public <T> List<T> resources(ResourceType<T> type, ResourceQuery query) {
         Sort order = Sort.by(query.descending() ? Sort.Direction.DESC : Sort.Direction.ASC, "id.name");
-        return tables
-                .resources()
-                .findRange(type.kind(), query.from(), query.to(), order, Limit.of(query.limit()))
-                .stream()
-                .map(row -> row.toResource(type))
-                .toList();
+        return map(
+                tables.resources().findRange(type.kind(), query.from(), query.to(), order, Limit.of(query.limit())),
+                row -> row.toResource(type));
     }
 
     @Override
     public List<Observer> observers() {
-        return PostgresObserverRegistry.observers(tables.jdbc(), now, observerTtl);
+        return PostgresObserverRegistry.observers(jdbc, now, observerTtl);
     }
 
     @Override
     public List<NodeOpinion> opinionsOn(NodeId node) {
-        return tables.opinions().findByNode(node.value()).stream()
-                .map(OpinionRow::toOpinion)
-                .toList();
+        return map(tables.opinions().findByNode(node.value()), OpinionRow::toOpinion);
     }
 
     @Override
     public List<NodeOpinion> opinions() {
-        return tables.opinions().findAllOrdered().stream()
-                .map(OpinionRow::toOpinion)
-                .toList();
+        return map(tables.opinions().findAllOrdered(), OpinionRow::toOpinion);
     }
 
     @Override
     public List<NodeOpinion> opinionsOnSuspectNodes() {
-        return tables.opinions().findBySuspectNodes().stream()
-                .map(OpinionRow::toOpinion)
-                .toList();
+        return map(tables.opinions().findBySuspectNodes(), OpinionRow::toOpinion);
     }
 
     @Override
@@ -263,26 +241,17 @@ class PostgresView implements StateView {
         if (known.equals(revision())) {
             return Optional.of(List.of());
         }
-        List<JournalEvent> events =
-                tables.journal().findByRevisionGreaterThanOrderByRevision(known.value(), Limit.of(limit)).stream()
-                        .map(JournalRow::toEvent)
-                        .toList();
+        List<JournalEvent> events = map(
+                tables.journal().findByRevisionGreaterThanOrderByRevision(known.value(), Limit.of(limit)),
+                JournalRow::toEvent);
         boolean complete = !events.isEmpty() && events.getFirst().revision().equals(known.next());
         return complete ? Optional.of(events) : Optional.empty();
     }
 
     @Override
     public List<JournalEvent> journal(JournalFilter filter, Optional<Revision> before, int limit) {
-        return tables
-                .journal()
-                .findBy(
-                        JournalQuery.toSpecification(filter, before),
-                        query -> query.sortBy(Sort.by(Sort.Direction.DESC, "revision"))
-                                .limit(limit)
-                                .all())
-                .stream()
-                .map(JournalRow::toEvent)
-                .toList();
+        Specification<JournalRow> matching = JournalRow.filterSpecification(filter, before);
+        return map(findLatest(tables.journal(), matching, "revision", limit), JournalRow::toEvent);
     }
 
     @Override
@@ -292,8 +261,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<Instant> scheduledUntil(String schedule) {
-        return tables.jdbc()
-                .sql("SELECT scheduled_until FROM operation_schedule WHERE name = :name")
+        return jdbc.sql("SELECT scheduled_until FROM operation_schedule WHERE name = :name")
                 .param("name", schedule)
                 .query(OffsetDateTime.class)
                 .optional()
@@ -302,30 +270,19 @@ class PostgresView implements StateView {
 
     @Override
     public List<Operation> activeOperations() {
-        return tables.operations().findByStateInOrderByStartedAtAscIdAsc(ACTIVE).stream()
-                .map(OperationRow::toOperation)
-                .toList();
+        return map(tables.operations().findByStateInOrderByStartedAtAscIdAsc(ACTIVE), OperationRow::toOperation);
     }
 
     @Override
     public List<Operation> operations(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before, int limit) {
-        return tables
-                .operations()
-                .findBy(
-                        OperationRow.filterSpecification(cluster, state, before),
-                        query -> query.sortBy(Sort.by(Sort.Direction.DESC, "version"))
-                                .limit(limit)
-                                .all())
-                .stream()
-                .map(OperationRow::toOperation)
-                .toList();
+        Specification<OperationRow> matching = OperationRow.filterSpecification(cluster, state, before);
+        return map(findLatest(tables.operations(), matching, "version", limit), OperationRow::toOperation);
     }
 
     @Override
     public Optional<IdempotencyRecord> idempotencyRecord(String service, String key) {
-        return tables.jdbc()
-                .sql("SELECT * FROM idempotency_key WHERE service = :service AND key = :key")
+        return jdbc.sql("SELECT * FROM idempotency_key WHERE service = :service AND key = :key")
                 .param("service", service)
                 .param("key", key)
                 .query((row, number) -> new IdempotencyRecord(
@@ -341,8 +298,7 @@ class PostgresView implements StateView {
 
     @Override
     public Revision cursor(String consumer) {
-        return tables.jdbc()
-                .sql("SELECT revision FROM journal_cursor WHERE consumer = :consumer")
+        return jdbc.sql("SELECT revision FROM journal_cursor WHERE consumer = :consumer")
                 .param("consumer", consumer)
                 .query(Long.class)
                 .optional()
@@ -354,7 +310,17 @@ class PostgresView implements StateView {
         return ids.stream().map(NodeId::value).toArray(String[]::new);
     }
 
-    private <R> Optional<R> find(Class<R> type, Object id) {
+    <R> Optional<R> find(Class<R> type, Object id) {
         return Optional.ofNullable(tables.entities().find(type, id));
+    }
+
+    private static <R> List<R> findLatest(
+            JpaSpecificationExecutor<R> table, Specification<R> matching, String orderBy, int limit) {
+        Sort order = Sort.by(Sort.Direction.DESC, orderBy);
+        return table.findBy(matching, query -> query.sortBy(order).limit(limit).all());
+    }
+
+    private static <R, T> List<T> map(List<R> rows, Function<R, T> mapper) {
+        return rows.stream().map(mapper).toList();
     }
 }

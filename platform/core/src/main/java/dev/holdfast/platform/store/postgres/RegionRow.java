@@ -10,6 +10,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.List;
 import org.hibernate.annotations.ColumnTransformer;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "region")
@@ -40,8 +41,13 @@ class RegionRow {
         return new Region(
                 new RegionId(id),
                 displayName,
-                zones.stream().map(zone -> new ZoneId(zone.key.id)).toList(),
+                zones.stream().map(zone -> new ZoneId(zone.key.id())).toList(),
                 ColumnCodec.readLabels(labels),
                 new Revision(version));
+    }
+
+    interface Queries extends Repository<RegionRow, String> {
+
+        List<RegionRow> findAllByOrderById();
     }
 }

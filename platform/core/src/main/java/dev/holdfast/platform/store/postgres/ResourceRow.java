@@ -8,9 +8,15 @@ import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
+import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "resource")
@@ -64,5 +70,16 @@ class ResourceRow {
         static Key of(ResourceType.Id id) {
             return new Key(id.kind(), id.key());
         }
+    }
+
+    interface Queries extends Repository<ResourceRow, Key> {
+
+        @Query("select r from ResourceRow r where r.id.kind = :kind and r.id.name >= :lower and r.id.name < :upper")
+        List<ResourceRow> findRange(String kind, String lower, String upper, Sort sort, Limit limit);
+
+        /** Clears the persistence context, because the database also deletes the resources that this one owns. */
+        @Modifying(clearAutomatically = true)
+        @Query("delete from ResourceRow r where r.id.kind = :kind and r.id.name = :name")
+        void deleteByKey(String kind, String name);
     }
 }

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientConnectionException;
-import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.CannotCreateTransactionException;
 
 /** Translates database failures to store exceptions, based on SQLSTATE and exception type. */
@@ -36,16 +36,12 @@ final class StoreExceptionTranslator {
 
     /** Returns whether the failure is a transient conflict with another transaction. */
     static boolean isRetryable(Throwable failure) {
-        return findSqlException(failure)
-                .filter(e -> RETRYABLE.contains(sqlState(e)))
-                .isPresent();
+        return RETRYABLE.contains(sqlState(findSqlException(failure)));
     }
 
     /** Returns whether the connected server is not, or is no longer, the primary. */
     static boolean isReadOnlyServer(Throwable failure) {
-        return findSqlException(failure)
-                .filter(e -> READ_ONLY_TRANSACTION.equals(sqlState(e)))
-                .isPresent();
+        return READ_ONLY_TRANSACTION.equals(sqlState(findSqlException(failure)));
     }
 
     /**
@@ -58,12 +54,10 @@ final class StoreExceptionTranslator {
         if (failure instanceof CannotCreateTransactionException) {
             return new StoreUnavailableException("the cluster-state store is unreachable", failure);
         }
-        return findSqlException(failure)
-                .map(cause -> translateSqlException(cause, failure))
-                .orElse(failure);
-    }
-
-    private static RuntimeException translateSqlException(SQLException cause, RuntimeException failure) {
+        SQLException cause = findSqlException(failure);
+        if (cause == null) {
+            return failure;
+        }
         String state = sqlState(cause);
         if (NOT_MIGRATED.contains(state)) {
             return new StoreUnavailableException(
@@ -95,18 +89,18 @@ final class StoreExceptionTranslator {
                 || (state.length() == 5 && UNAVAILABLE_CLASSES.contains(state.substring(0, 2)));
     }
 
-    private static Optional<SQLException> findSqlException(Throwable failure) {
+    private static @Nullable SQLException findSqlException(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
             if (cause instanceof SQLException found) {
-                return Optional.of(found);
+                return found;
             }
             cause = cause.getCause();
         }
-        return Optional.empty();
+        return null;
     }
 
-    private static String sqlState(SQLException failure) {
-        return failure.getSQLState() == null ? "" : failure.getSQLState();
+    private static String sqlState(@Nullable SQLException failure) {
+        return failure == null || failure.getSQLState() == null ? "" : failure.getSQLState();
     }
 }

@@ -37,11 +37,6 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable String pendingReason;
 
-    /**
-     * Creates the migration strategy.
-     *
-     * @param threads creates the thread that waits for the store, if one is needed
-     */
     StoreMigration(ThreadFactory threads) {
         this.threads = threads;
     }

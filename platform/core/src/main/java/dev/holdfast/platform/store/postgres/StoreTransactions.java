@@ -42,9 +42,11 @@ final class StoreTransactions {
      * Set explicitly, regardless of the server default: a change must see what was committed while it waited for the
      * lock.
      */
-    private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ";
+    private static final String READ_COMMITTED =
+            "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; " + timeoutStatements(CHANGE_IDLE_TIMEOUT);
 
-    private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY; ";
+    private static final String SNAPSHOT =
+            "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY; " + timeoutStatements(READ_IDLE_TIMEOUT);
 
     private static final TransactionDefinition READ = readOnly();
 
@@ -74,17 +76,17 @@ final class StoreTransactions {
 
     /** Runs {@code work} on a read-only snapshot. */
     <T> T read(Supplier<? extends T> work) {
-        return runWithRetries(READ, SNAPSHOT + timeoutStatements(READ_IDLE_TIMEOUT), work, false);
+        return withRetries(() -> runOnce(READ, SNAPSHOT, work, false));
     }
 
     /** Runs {@code work} at READ COMMITTED and commits. */
     <T> T write(Supplier<? extends T> work) {
-        return runWithRetries(WRITE, READ_COMMITTED + timeoutStatements(CHANGE_IDLE_TIMEOUT), work, false);
+        return withRetries(() -> runOnce(WRITE, READ_COMMITTED, work, false));
     }
 
     /** Runs {@code work} as {@link #write} does, then rolls back. */
     <T> T dryRun(Supplier<? extends T> work) {
-        return runWithRetries(WRITE, READ_COMMITTED + timeoutStatements(CHANGE_IDLE_TIMEOUT), work, true);
+        return withRetries(() -> runOnce(WRITE, READ_COMMITTED, work, true));
     }
 
     /**
@@ -93,11 +95,6 @@ final class StoreTransactions {
      */
     <T> T runInAutocommit(Supplier<? extends T> statement) {
         return withRetries(statement);
-    }
-
-    private <T> T runWithRetries(
-            TransactionDefinition definition, String setupSql, Supplier<? extends T> work, boolean rollBack) {
-        return withRetries(() -> runOnce(definition, setupSql, work, rollBack));
     }
 
     private <T> T withRetries(Supplier<? extends T> call) {

@@ -7,8 +7,9 @@ import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "zone")
@@ -23,31 +24,19 @@ class ZoneRow {
     ZoneRow() {}
 
     ZoneRow(RegionId region, ZoneId zone, int position) {
-        this.key = new Key();
-        this.key.region = region.value();
-        this.key.id = zone.value();
+        this.key = new Key(zone.value(), region.value());
         this.position = position;
     }
 
     @Embeddable
-    static class Key {
+    record Key(String id, @Column(name = "region_id") String region) {}
 
-        @Column(name = "region_id")
-        String region;
+    interface Queries extends Repository<ZoneRow, Key> {
 
-        String id;
+        @Query("from ZoneRow zone order by zone.key.region, zone.position")
+        List<ZoneRow> findAllOrdered();
 
-        @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
-        Key() {}
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Key key && key.region.equals(region) && key.id.equals(id);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(region, id);
-        }
+        @Query("from ZoneRow zone where zone.key.region = :region order by zone.position")
+        List<ZoneRow> findByRegion(String region);
     }
 }
