@@ -29,7 +29,7 @@ public final class ReadTimeout {
 
     /** Schedules cancelable tasks. */
     @FunctionalInterface
-    interface Timer {
+    public interface Timer {
 
         Disposable schedule(Runnable task, Duration delay);
     }

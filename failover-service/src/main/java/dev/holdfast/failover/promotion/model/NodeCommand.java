@@ -1,6 +1,5 @@
 package dev.holdfast.failover.promotion.model;
 
-import dev.holdfast.failover.promotion.RollbackCheck;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
@@ -75,7 +74,7 @@ public sealed interface NodeCommand {
     /**
      * Starts the node in place in its previous role as the primary.
      *
-     * @param minimumPosition the position that its WAL must reach; see {@link RollbackCheck}
+     * @param minimumPosition the position that its WAL must reach; see {@code RollbackCheck}
      */
     record Resume(NodeId node, FencingToken fencingToken, Optional<WalPosition> minimumPosition)
             implements NodeCommand {

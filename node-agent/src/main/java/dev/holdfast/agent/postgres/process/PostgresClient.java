@@ -139,7 +139,7 @@ public final class PostgresClient implements AutoCloseable {
 
     /** An operation on a connection. */
     @FunctionalInterface
-    interface ConnectionCallback<T> {
+    public interface ConnectionCallback<T> {
         T apply(Connection connection) throws SQLException;
     }
 
