@@ -53,12 +53,12 @@ final class PostgresClusterStateStore implements ClusterStateStore {
 
     @Override
     public <T> T change(Function<? super StateChange, ? extends T> work) {
-        return transactions.write(() -> apply(work));
+        return transactions.change(() -> apply(work), false);
     }
 
     @Override
     public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
-        return transactions.dryRun(() -> apply(work));
+        return transactions.change(() -> apply(work), true);
     }
 
     private <T> T apply(Function<? super StateChange, ? extends T> work) {

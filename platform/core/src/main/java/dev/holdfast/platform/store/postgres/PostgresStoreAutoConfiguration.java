@@ -74,6 +74,7 @@ public class PostgresStoreAutoConfiguration {
         return new StoreTransactions(
                 manager,
                 jdbc,
+                pool.getMaximumPoolSize(),
                 () -> {
                     HikariPoolMXBean connections = pool.getHikariPoolMXBean();
                     if (connections != null) {

@@ -4,6 +4,8 @@ import dev.holdfast.platform.store.StoreUnavailableException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -56,20 +58,24 @@ final class StoreTransactions {
     private final JdbcTemplate jdbc;
     private final Runnable onReadOnlyServer;
     private final Supplier<Optional<String>> migrationPending;
+    private final Semaphore changePermits;
 
     /**
      * Creates the transaction runner.
      *
+     * @param poolSize the maximum number of pooled connections
      * @param onReadOnlyServer called when a connected server turns out not to be the primary
      * @param migrationPending why the schema is not usable yet, or empty if it is
      */
     StoreTransactions(
             PlatformTransactionManager manager,
             JdbcTemplate jdbc,
+            int poolSize,
             Runnable onReadOnlyServer,
             Supplier<Optional<String>> migrationPending) {
         this.manager = manager;
         this.jdbc = jdbc;
+        this.changePermits = new Semaphore(Math.max(1, poolSize / 2), true);
         this.onReadOnlyServer = onReadOnlyServer;
         this.migrationPending = migrationPending;
     }
@@ -84,9 +90,34 @@ final class StoreTransactions {
         return withRetries(() -> runOnce(WRITE, READ_COMMITTED, work, false));
     }
 
-    /** Runs {@code work} as {@link #write} does, then rolls back. */
-    <T> T dryRun(Supplier<? extends T> work) {
-        return withRetries(() -> runOnce(WRITE, READ_COMMITTED, work, true));
+    /**
+     * Runs {@code work}, which takes the revision lock, as {@link #write} does. A transaction holds its connection while
+     * it waits for that lock, so changes may use only half of the pool. The rest remains for reads and lease renewals.
+     *
+     * @param rollBack whether to roll back instead of committing
+     */
+    <T> T change(Supplier<? extends T> work, boolean rollBack) {
+        return withRetries(() -> {
+            acquireChangePermit();
+            try {
+                return runOnce(WRITE, READ_COMMITTED, work, rollBack);
+            } finally {
+                changePermits.release();
+            }
+        });
+    }
+
+    private void acquireChangePermit() {
+        try {
+            if (!changePermits.tryAcquire(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new StoreUnavailableException(
+                        "the cluster-state store is unreachable or did not respond in time",
+                        new SQLTransientException("earlier changes did not finish within " + LOCK_TIMEOUT));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreUnavailableException("interrupted while waiting for earlier changes", e);
+        }
     }
 
     /**
