@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.fleet;
 
+import dev.holdfast.model.postgres.ServerParameters;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -11,10 +12,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.tcp.TcpServer;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,6 +53,10 @@ final class SimulatedNode {
     private JsonNode token = JSON.valueToTree(Map.of("epoch", 0, "step", 0));
     private JsonNode quorum = JSON.valueToTree(Map.of("required", 0, "standbys", List.of()));
     private CompletableFuture<Long> verified = new CompletableFuture<>();
+    private Sinks.Empty<Void> stateChanged = Sinks.empty();
+    private @Nullable Duration leaseUntil;
+    private @Nullable String lastRestartId;
+    private @Nullable String parametersDigest;
 
     /**
      * Creates a node that is not yet started.
@@ -135,8 +142,10 @@ final class SimulatedNode {
         synchronized (peers) {
             List<String> hold = uri.parameters().get("holdMillis");
             return hold != null && List.of(state).equals(uri.parameters().get(build.name("knownState")))
-                    ? Mono.delay(Duration.ofMillis(Long.parseLong(hold.getFirst())))
-                            .map(_ -> report())
+                    ? stateChanged
+                            .asMono()
+                            .timeout(Duration.ofMillis(Long.parseLong(hold.getFirst())), Mono.empty())
+                            .then(Mono.fromSupplier(this::report))
                     : Mono.just(report());
         }
     }
@@ -147,7 +156,12 @@ final class SimulatedNode {
             boolean stale = received.path("step").asLong() < token.path("step").asLong();
             if (!stale) {
                 token = received;
+                String before = state;
                 apply(command.required("action"));
+                if (!state.equals(before)) {
+                    stateChanged.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
+                    stateChanged = Sinks.empty();
+                }
             }
             return JSON.createObjectNode()
                     .put("outcome", stale ? "SUPERSEDED" : "DONE")
@@ -164,7 +178,7 @@ final class SimulatedNode {
                 quorum = action.has("synchronous") ? action.path("synchronous") : quorum;
                 run("PRIMARY", null);
             }
-            case "FOLLOW" -> {
+            case "FOLLOW", "REINITIALIZE" -> {
                 String name = action.path("upstream").asString();
                 run(
                         "STANDBY",
@@ -177,6 +191,7 @@ final class SimulatedNode {
                 run("STANDBY", null);
                 promotable = "DETACHED";
             }
+            case "PREPARE" -> promotable = "PREPARED";
             case "FENCE" -> {
                 state = "FENCED";
                 upstream = null;
@@ -184,6 +199,15 @@ final class SimulatedNode {
             case "RESUME" -> state = "RUNNING";
             case "SYNCHRONIZE", "SYNCHRONISE" -> quorum = action.required("synchronous");
             case "VERIFY" -> verified.complete(System.nanoTime());
+            case "LEASE" -> leaseUntil = Duration.parse(action.required("until").asString());
+            case "RELEASE" -> leaseUntil = null;
+            case "RESTART" -> lastRestartId = action.required("id").asString();
+            case "CONFIGURE" ->
+                parametersDigest = ServerParameters.digest(
+                        JSON.convertValue(action.required("parameters"), new TypeReference<Map<String, String>>() {}));
+            case "DROP_SLOTS" -> {
+                // The node reports no slots, so there are none to drop.
+            }
             default -> throw new IllegalArgumentException(id + " does not simulate the command " + action);
         }
     }
@@ -213,11 +237,20 @@ final class SimulatedNode {
                         .putObject("flushed");
                 peers.stream().filter(peer -> equals(peer.upstream)).forEach(peer -> flushed.put(peer.id, LSN));
             }
+            Duration uptime = Duration.ofNanos(System.nanoTime() - createdAt);
+            if (leaseUntil != null) {
+                Duration remaining = leaseUntil.compareTo(uptime) > 0 ? leaseUntil.minus(uptime) : Duration.ZERO;
+                report.putObject("exposure").put("leaseRemaining", remaining.toString());
+            }
+            if (lastRestartId != null) {
+                report.put("lastRestartId", lastRestartId);
+            }
+            if (parametersDigest != null) {
+                report.putObject("parameters").put("digest", parametersDigest);
+            }
             return report.put("instance", "boot-" + boots)
                     .put("sequence", ++sequence)
-                    .put(
-                            "uptime",
-                            Duration.ofNanos(System.nanoTime() - createdAt).toString())
+                    .put("uptime", uptime.toString())
                     .put("cluster", cluster)
                     .put("node", id)
                     .put("state", state)
