@@ -291,20 +291,13 @@ public final class AgentStatusPoller implements AutoCloseable {
             long requestedAt = nanoClock.getAsLong();
             boolean refresh = outdated;
             Duration hold = beginPoll(requestedAt);
-            boolean idle = hold.compareTo(interval) > 0;
             long known = epoch.get();
             // Without a known state, the agent responds immediately.
             Optional<PostgresState> state = Optional.ofNullable(latestReports.get(node))
                     .filter(_ -> !refresh)
                     .map(newest -> newest.report().state());
             try {
-                dev.holdfast.api.agent.AgentReport report = (idle
-                                ? clientFactory.clientFor(address, IDLE_POLL_TIMEOUT)
-                                : agent)
-                        .state(
-                                known > 0 ? Optional.of(known) : Optional.empty(),
-                                state,
-                                Optional.of(Math.toIntExact(hold.toMillis())));
+                dev.holdfast.api.agent.AgentReport report = requestState(known, state, hold);
                 if (closed.getCount() == 0) {
                     return;
                 }
@@ -325,6 +318,24 @@ public final class AgentStatusPoller implements AutoCloseable {
             } catch (RestClientException e) {
                 if (closed.getCount() > 0) {
                     recordFailure(CallFailures.describe(e));
+                }
+            }
+        }
+
+        private dev.holdfast.api.agent.AgentReport requestState(
+                long knownEpoch, Optional<PostgresState> knownState, Duration hold) {
+            boolean idle = hold.compareTo(interval) > 0;
+            try {
+                return (idle ? clientFactory.clientFor(address, IDLE_POLL_TIMEOUT) : agent)
+                        .state(
+                                knownEpoch > 0 ? Optional.of(knownEpoch) : Optional.empty(),
+                                knownState,
+                                Optional.of(Math.toIntExact(hold.toMillis())));
+            } finally {
+                if (idle) {
+                    // An agent ends the poll early if it needs contact sooner. The next poll is an ordinary one, so
+                    // the interval still limits the rate if polls fail.
+                    heldUntil = nanoClock.getAsLong();
                 }
             }
         }

@@ -226,6 +226,31 @@ class AgentStatusPollerTest {
         }
     }
 
+    @Test
+    void pollsAgainAtOnceWhenAgentEndsIdlePollEarly() throws InterruptedException {
+        CountDownLatch pollAfterIdlePoll = new CountDownLatch(1);
+        AgentApi agent = new UnreachableAgent() {
+            private boolean idlePollEnded;
+
+            @Override
+            public AgentReport state(
+                    Optional<Long> epoch, Optional<PostgresState> known, Optional<Integer> holdMillis) {
+                if (idlePollEnded) {
+                    pollAfterIdlePoll.countDown();
+                }
+                idlePollEnded = holdMillis.orElseThrow() > 1_000;
+                return report("one", 1, Duration.ofSeconds(1), PostgresState.RUNNING);
+            }
+        };
+        try (AgentStatusPoller poller =
+                new AgentStatusPoller(CLUSTER, address -> agent, Duration.ofMillis(20), clock::get, () -> {})) {
+            poller.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+            poller.idleFor(Duration.ofHours(1));
+
+            assertThat(pollAfterIdlePoll.await(10, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
     static void await(CountDownLatch latch) {
         try {
             latch.await();

@@ -69,7 +69,9 @@ class AgentController {
             contact.recordContact(epoch, executor.record().accepted().epoch());
         }
         if (knownState.isPresent() && holdMillis.isPresent()) {
-            supervisor.awaitStateChange(knownState.get(), Duration.ofMillis(holdMillis.get()));
+            // Contact is recorded when a poll starts, so the next poll must start well within the isolation timeout.
+            long limitMillis = supervisor.isolationTimeout().toMillis() / 2;
+            supervisor.awaitStateChange(knownState.get(), Duration.ofMillis(Math.min(holdMillis.get(), limitMillis)));
         }
         return reportBuilder.build();
     }

@@ -89,6 +89,11 @@ public final class PostgresSupervisor implements AutoCloseable {
         }
     }
 
+    /** Returns how long a primary may run without contact with the control plane or its synchronous standbys. */
+    public Duration isolationTimeout() {
+        return timings.isolationTimeout();
+    }
+
     /** Returns the cluster's end of WAL as last observed on this node, or empty if it was never observed. */
     public Optional<Lsn> lastKnownLsn() {
         return lastKnownLsn;

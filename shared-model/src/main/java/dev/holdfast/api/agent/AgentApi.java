@@ -17,7 +17,8 @@ public interface AgentApi {
      * @param epoch the cluster's epoch as known to the caller; empty if unknown. In a request from a service, it shows
      *     that the control plane is reachable and, if it equals the agent's epoch, confirms the node's role
      * @param knownState the last state that the caller received; the agent responds as soon as the state differs
-     * @param holdMillis the maximum time to wait for a state change, in milliseconds
+     * @param holdMillis the maximum time to wait for a state change, in milliseconds; the agent waits at most half of
+     *     its isolation timeout
      */
     @GetExchange("/state")
     AgentReport state(
