@@ -111,6 +111,7 @@ final class PrimarySupervisor implements AutoCloseable {
         driver.track(snapshot, record);
         if (!driver.hasPolledAllNodes()) {
             // An agent that has not had time to respond may have newer information than the others.
+            context.keepFailureCount();
             return false;
         }
         PrimaryDecisionInput input = new PrimaryDecisionInput(
@@ -140,9 +141,10 @@ final class PrimarySupervisor implements AutoCloseable {
         List<NodeCommand> commands = decision.commands(input.policy());
         if (decision.hasChanges()) {
             commit(context).ifPresent(committed -> send(committed.commands(input.policy()), context));
-        } else if (justRead || commands.stream().allMatch(NodeCommand.Lease.class::isInstance)) {
+        } else if (justRead) {
             send(commands, context);
-        } else {
+        } else if (!commands.stream().allMatch(NodeCommand.Lease.class::isInstance) || !send(commands, context)) {
+            // A renewal is dropped if the cache lags behind another writer. The lease must not wait for the cache.
             return reconcile(readState(), true, snapshot, context);
         }
         updateStatus(stored, input, context);
@@ -191,12 +193,18 @@ final class PrimarySupervisor implements AutoCloseable {
                         declared, view.nodesOf(cluster), view.healthOf(cluster), view.primary(cluster)));
     }
 
-    /** Sends the commands of one decision, which all have the same fencing token. */
-    private void send(List<NodeCommand> commands, ReconcileContext context) {
-        if (commands.stream().noneMatch(NodeCommand.Lease.class::isInstance)
-                || isCurrent(commands.getFirst().fencingToken())) {
-            dispatch(commands, context);
+    /**
+     * Sends the commands of one decision, which all have the same fencing token.
+     *
+     * @return false if nothing was sent, because the commands include a lease and their token is no longer current
+     */
+    private boolean send(List<NodeCommand> commands, ReconcileContext context) {
+        if (commands.stream().anyMatch(NodeCommand.Lease.class::isInstance)
+                && !isCurrent(commands.getFirst().fencingToken())) {
+            return false;
         }
+        dispatch(commands, context);
+        return true;
     }
 
     private void updateStatus(ClusterPrimary stored, PrimaryDecisionInput input, ReconcileContext context) {

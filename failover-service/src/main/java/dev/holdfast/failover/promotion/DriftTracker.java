@@ -102,7 +102,8 @@ record DriftTracker(FailoverConditions failoverConditions) {
         }
         events.add(new FailoverEvent(
                 EventType.DURABILITY_RESTORED,
-                "The synchronous quorum has flushed all WAL written during the drift, up to LSN " + end.flushed(),
+                "The synchronous quorum has flushed all WAL written while configuration drift put durability at risk,"
+                        + " up to LSN " + end.flushed(),
                 Map.of()));
         return new DriftStatus(status.journaled(), List.of(), Optional.empty());
     }

@@ -369,7 +369,7 @@ public final class FailoverDecider {
             FailoverConditions before, FailoverConditions after, FailoverTransition transition) {
         if (after.usesFenceHook()) {
             return transition.guard() == FailoverGuard.CANDIDATE_PROVEN
-                    ? "any writes that the fenced primary had not replicated (known only to the service)"
+                    ? "any writes that the fenced primary had not replicated (known only to the managed service)"
                     : "unknown";
         }
         boolean mayLose = after.record().pendingDataLossChecks().stream()

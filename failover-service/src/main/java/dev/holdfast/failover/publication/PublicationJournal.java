@@ -163,7 +163,8 @@ final class PublicationJournal {
     private boolean isFailing(EndpointProvider provider) {
         if (failing.isEmpty()) {
             try {
-                failing = Optional.of(isLatestEventFailure(provider));
+                failing =
+                        Optional.of(isLatest(provider, EventType.PUBLICATION_FAILED, EventType.PUBLICATION_RECOVERED));
             } catch (RuntimeException e) {
                 logStoreFailure(e);
                 return false;
@@ -172,10 +173,16 @@ final class PublicationJournal {
         return failing.get();
     }
 
-    private boolean isLatestEventFailure(EndpointProvider provider) {
+    /** Returns whether any replica has withdrawn the latest publication. Store exceptions propagate. */
+    boolean isWithdrawn(EndpointProvider provider) {
+        return isLatest(provider, EventType.ENDPOINTS_WITHDRAWN, EventType.ENDPOINTS_PUBLISHED);
+    }
+
+    /** Returns whether the provider's latest event of the two types has the type {@code expected}. */
+    private boolean isLatest(EndpointProvider provider, EventType expected, EventType opposite) {
         JournalFilter all = JournalFilter.ALL;
         JournalFilter filter = new JournalFilter(
-                Set.of(EventType.PUBLICATION_FAILED, EventType.PUBLICATION_RECOVERED),
+                Set.of(expected, opposite),
                 all.region(),
                 Optional.of(cluster),
                 all.node(),
@@ -187,7 +194,7 @@ final class PublicationJournal {
                 .map(JournalEvent::entry)
                 .filter(entry -> provider.name().equals(entry.evidence().get("provider")))
                 .findFirst()
-                .filter(entry -> entry.type() == EventType.PUBLICATION_FAILED)
+                .filter(entry -> entry.type() == expected)
                 .isPresent();
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.failover.publication;
 
 import dev.holdfast.failover.publication.decision.DesiredEndpoints;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.reconciler.Controller;
@@ -23,9 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Runs an {@link EndpointPublisher} for each provider of each cluster. One replica publishes all clusters. */
 public final class PublicationReconciler implements Reconciler<PublicationReconciler.Key> {
 
-    /** A provider that hangs occupies one worker until its request times out. */
-    private static final int WORKERS = 4;
-
     /** Short enough for records with a TTL of one second. */
     private static final Duration ROTATION_INTERVAL = Duration.ofSeconds(1);
 
@@ -35,6 +33,16 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
     private final EndpointPublisher.Context context;
     private final Duration interval;
     private final Map<Key, EndpointPublisher> publishers = new ConcurrentHashMap<>();
+
+    /** Kept on every replica, so that the next holder of the lease can complete a pending withdrawal. */
+    private final Map<Key, Declaration> declarations = new ConcurrentHashMap<>();
+
+    /**
+     * The last known declaration of a publication.
+     *
+     * @param removedAt the first known revision without the publication; empty while it is declared
+     */
+    private record Declaration(EndpointProvider provider, Optional<Revision> removedAt) {}
 
     /** Identifies the publication of one cluster to one provider. */
     public record Key(ClusterId cluster, String provider) {}
@@ -72,7 +80,11 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
                         runtime.store(), timings, runtime.nanoClock(), new PublicationMetrics(runtime.meters())));
         Controller<Key> controller = runtime.newController(
                 new ControllerOptions(
-                        "publication", WORKERS, timings.leaseDuration(), timings.retryDelay(), timings.maxRetryDelay()),
+                        "publication",
+                        ControllerOptions.WORKER_PER_KEY,
+                        timings.leaseDuration(),
+                        timings.retryDelay(),
+                        timings.maxRetryDelay()),
                 reconciler);
         replica.onClusterChange(cluster -> {
             controller.refreshKeys();
@@ -83,14 +95,23 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
         return controller;
     }
 
-    /** A publication that is no longer declared remains a key until this replica has withdrawn it. */
+    /** A publication that is no longer declared remains a key until this replica has verified its withdrawal. */
     @Override
     public Set<Key> keys() {
+        ClusterState state = replica.state();
         Set<Key> keys = new HashSet<>();
-        replica.state()
-                .clusters()
-                .forEach((cluster, snapshot) ->
-                        providers.of(snapshot).forEach(provider -> keys.add(new Key(cluster, provider.name()))));
+        state.clusters().forEach((cluster, snapshot) -> {
+            for (EndpointProvider provider : providers.of(snapshot)) {
+                Key key = new Key(cluster, provider.name());
+                keys.add(key);
+                declarations.put(key, new Declaration(provider, Optional.empty()));
+            }
+        });
+        declarations.replaceAll(
+                (key, last) -> keys.contains(key) || last.removedAt().isPresent()
+                        ? last
+                        : new Declaration(last.provider(), Optional.of(state.revision())));
+        keys.addAll(declarations.keySet());
         keys.addAll(publishers.keySet());
         return keys;
     }
@@ -120,12 +141,24 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
         } else if (publisher != null) {
             publisher.undeclare(state.revision());
         } else {
-            return interval;
+            Declaration last = declarations.get(key);
+            if (last == null || last.removedAt().isEmpty()) {
+                return interval;
+            }
+            // If an earlier holder of the lease has withdrawn the endpoints, their names may be in use again.
+            if (new PublicationJournal(context.store(), key.cluster()).isWithdrawn(last.provider())) {
+                declarations.remove(key);
+                return interval;
+            }
+            publisher = new EndpointPublisher(key.cluster(), last.provider(), context);
+            publishers.put(key, publisher);
+            publisher.undeclare(last.removedAt().get());
         }
         if (!publisher.publish(call.failureCount())) {
             return call.backOff();
         }
         if (publisher.isFinished()) {
+            declarations.remove(key);
             release(key);
         }
         return interval;

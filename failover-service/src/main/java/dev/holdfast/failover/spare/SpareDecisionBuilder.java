@@ -119,7 +119,10 @@ final class SpareDecisionBuilder {
             }
             case PROMOTING -> {
                 Takeover next = replace(takeover, takeover.transitionTo(Step.VERIFYING, snapshot.now()));
-                addEvent(EventType.FAILOVER_VERIFYING, next, "The service promoted spare " + spare + "; verifying it");
+                addEvent(
+                        EventType.FAILOVER_VERIFYING,
+                        next,
+                        "The managed service promoted spare " + spare + "; verifying it");
                 advance(next);
             }
             case VERIFYING -> {

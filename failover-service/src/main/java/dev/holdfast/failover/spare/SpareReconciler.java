@@ -17,6 +17,7 @@ import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -104,12 +105,15 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
         SpareSnapshot snapshot =
                 SpareSnapshot.of(context.now(), cached, state.globalPause().isPresent());
         if (snapshot.hasWork()) {
-            // A replica that has lost the store must not call the service.
-            snapshot = runtime.store()
-                    .read(view -> SpareSnapshot.of(
-                            view.now(), cached, view.globalPause().isPresent()));
+            // A replica that has lost the store or whose cache lags must not send outdated requests.
+            Optional<StoredState> stored = runtime.store().read(view -> readState(view, cluster));
+            if (stored.isEmpty()) {
+                release(cluster);
+                return timings.tickInterval();
+            }
+            snapshot = stored.get().spares();
             drivers.computeIfAbsent(cluster, id -> newDriver(id, context.waker()))
-                    .tick(cached, snapshot, context);
+                    .tick(stored.get().cluster(), snapshot, context);
         } else {
             closeDriver(cluster);
         }
@@ -121,6 +125,16 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
                     .forEach(event -> metrics.recordDecision(cluster, event));
         }
         return timings.tickInterval();
+    }
+
+    private record StoredState(ClusterState.ClusterSnapshot cluster, SpareSnapshot spares) {}
+
+    /** Returns empty if the cluster was deleted or no longer has spares. */
+    private static Optional<StoredState> readState(StateView view, ClusterId cluster) {
+        return view.clusterSnapshot(cluster)
+                .flatMap(current -> toSpareSnapshot(
+                                current, view.now(), view.globalPause().isPresent())
+                        .map(spares -> new StoredState(current, spares)));
     }
 
     private SpareSnapshot withResponses(SpareSnapshot snapshot) {

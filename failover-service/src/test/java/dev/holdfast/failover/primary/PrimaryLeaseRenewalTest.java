@@ -9,9 +9,12 @@ import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -74,6 +77,24 @@ class PrimaryLeaseRenewalTest {
                 .isEmpty();
 
         assertThat(renewsLease(observed)).isFalse();
+    }
+
+    @Test
+    void renewsLeaseWhileCacheLagsBehindAnotherWriter() {
+        clusters.await(DB, this::reconcileAndCheckStable);
+        ClusterState observed = observe();
+        clusters.store.change(change -> {
+            ClusterPrimary current = change.primary(DB).orElseThrow();
+            FencingToken token = current.record().fencingToken();
+            change.record(StoreFixtures.entry(EventType.PRIMARY_CHANGED).about(DB));
+            return change.put(new ClusterPrimary(
+                    DB,
+                    current.record().withFencingToken(new FencingToken(token.epoch(), token.step() + 1)),
+                    Optional.empty(),
+                    current.version()));
+        });
+
+        assertThat(renewsLease(observed)).isTrue();
     }
 
     @Test

@@ -297,7 +297,8 @@ class WebhookFailoverTest {
         assertThat(clusters.events(MAIL))
                 .filteredOn(event -> event.entry().type() == EventType.FAILOVER_PROMOTING)
                 .extracting((JournalEvent event) -> event.entry().evidence().get("dataLossSummary"))
-                .containsExactly("any writes that the fenced primary had not replicated (known only to the service)");
+                .containsExactly(
+                        "any writes that the fenced primary had not replicated (known only to the managed service)");
         assertThat(commands.explain(MAIL).automaticFailoverBlockedReason()).isEmpty();
     }
 }

@@ -153,6 +153,30 @@ class PublicationReconcilerTest {
         assertThat(provider.hasPrimary("10.0.0.1")).isTrue();
     }
 
+    @Test
+    void nextLeaseHolderCompletesPendingWithdrawal() {
+        Controller<PublicationReconciler.Key> next = PublicationReconciler.controller(
+                new ReconcilerRuntime(store, store, "next", System::nanoTime, new SimpleMeterRegistry()),
+                replica,
+                clusterSnapshot -> List.of(provider),
+                new PublicationTimings(
+                        Duration.ofMillis(100), Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofSeconds(10)),
+                InstantSource.system());
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        await(() -> provider.hasPrimary("10.0.0.1"));
+        next.runOnce();
+        reconciler.stop();
+        cluster.delete();
+        await(() -> replica.state().clusters().isEmpty());
+
+        await(() -> {
+            next.runOnce();
+            return cluster.publicationEvents().contains(EventType.ENDPOINTS_WITHDRAWN);
+        });
+
+        assertThat(provider.hasPrimary("10.0.0.1")).isFalse();
+    }
+
     private static void await(BooleanSupplier condition) {
         long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         while (!condition.getAsBoolean()) {

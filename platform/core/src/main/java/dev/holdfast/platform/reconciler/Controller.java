@@ -117,7 +117,8 @@ public final class Controller<K> implements SmartLifecycle {
      */
     public void runOnce() {
         if (isRunning()) {
-            throw new IllegalStateException("the " + options.name() + " controller is running");
+            throw new IllegalStateException(
+                    "cannot call runOnce() while the " + options.name() + " controller is running");
         }
         updateKeys();
         updateLeases();
@@ -127,9 +128,9 @@ public final class Controller<K> implements SmartLifecycle {
     @Override
     public synchronized void start() {
         if (!isRunning()) {
-            workers = newExecutor("worker", options.workers());
+            workers = newExecutor("worker", Math.max(1, options.workers()), options.hasWorkerPerKey());
             // Two threads, so that listing the keys cannot delay a renewal.
-            housekeeping = newExecutor("housekeeping", 2);
+            housekeeping = newExecutor("housekeeping", 2, false);
             wakeAll();
             leaseTask.request();
         }
@@ -159,13 +160,12 @@ public final class Controller<K> implements SmartLifecycle {
         return workers != null;
     }
 
-    private ScheduledThreadPoolExecutor newExecutor(String role, int threads) {
+    private ScheduledThreadPoolExecutor newExecutor(String role, int threads, boolean virtual) {
+        Thread.Builder builder =
+                virtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
         ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
                 threads,
-                Thread.ofPlatform()
-                        .name(options.name() + "-" + role + "-", 1)
-                        .daemon()
-                        .factory(),
+                builder.name(options.name() + "-" + role + "-", 1).factory(),
                 new ThreadPoolExecutor.DiscardPolicy());
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -195,6 +195,10 @@ public final class Controller<K> implements SmartLifecycle {
                     slot.task.request();
                     added = true;
                 }
+            }
+            ScheduledThreadPoolExecutor pool = workers;
+            if (pool != null && options.hasWorkerPerKey()) {
+                pool.setCorePoolSize(Math.max(1, slots.size()));
             }
             if (added) {
                 leaseTask.request();
@@ -364,14 +368,14 @@ public final class Controller<K> implements SmartLifecycle {
             hasState = true;
             try {
                 Duration delay = reconciler.reconcile(key, context);
-                failures = context.hasFailed() ? failures + 1 : 0;
+                failures = context.failuresAfterCall();
                 outcome = context.hasFailed() ? "backoff" : outcome;
                 return delay;
             } catch (LeaseLostException e) {
                 outcome = "lease_lost";
-                log.info("Another replica took over {} from the {} controller", key, options.name());
+                log.info("The {} controller lost the lease of {}", options.name(), key);
+                // This replica may have regained the lease. The next run discards the key's state if it has not.
                 lease.ifPresent(leases::markLost);
-                release();
                 return options.retryInterval();
             } catch (StaleVersionException e) {
                 outcome = "conflict";

@@ -6,8 +6,7 @@ import java.time.Duration;
  * The name, concurrency and timing of a {@link Controller}.
  *
  * @param name identifies the controller in thread names, logs and the {@code controller} tag of metrics
- * @param workers the maximum number of keys that are reconciled concurrently; keep it well below the size of the
- *     connection pool, which lease renewals share
+ * @param workers the maximum number of keys that are reconciled concurrently, or {@link #WORKER_PER_KEY}
  * @param leaseDuration how long a lease lasts, and so how long a dead replica delays its keys
  * @param retryInterval the delay before listing the keys again, before retrying a lease that another replica holds or a
  *     store that is unavailable, and before the first retry of a failed key
@@ -15,6 +14,9 @@ import java.time.Duration;
  */
 public record ControllerOptions(
         String name, int workers, Duration leaseDuration, Duration retryInterval, Duration maxBackoff) {
+
+    /** Gives each key a virtual thread, for keys that block on remote services and must not delay each other. */
+    public static final int WORKER_PER_KEY = 0;
 
     /** Creates options with a maximum backoff of one minute. */
     public ControllerOptions(String name, int workers, Duration leaseDuration, Duration retryInterval) {
@@ -24,5 +26,9 @@ public record ControllerOptions(
     /** Renewing after a third of the duration lets one renewal fail without losing the lease. */
     Duration renewalInterval() {
         return leaseDuration.dividedBy(3);
+    }
+
+    boolean hasWorkerPerKey() {
+        return workers == WORKER_PER_KEY;
     }
 }

@@ -22,6 +22,7 @@ public final class ReconcileContext {
     private final Duration backoff;
     private final Runnable waker;
     private boolean failed;
+    private int failuresAfterCall;
 
     ReconcileContext(
             ClusterStateStore store,
@@ -68,7 +69,20 @@ public final class ReconcileContext {
      */
     public Duration backOff() {
         failed = true;
+        failuresAfterCall = failures + 1;
         return backoff;
+    }
+
+    /**
+     * Counts this call as neither a success nor a failure, because it returns before it attempts the work that may have
+     * failed earlier. The backoff then continues to grow if that work fails again.
+     */
+    public void keepFailureCount() {
+        failuresAfterCall = Math.max(failuresAfterCall, failures);
+    }
+
+    int failuresAfterCall() {
+        return failuresAfterCall;
     }
 
     boolean hasFailed() {

@@ -110,6 +110,7 @@ class ControllerTest {
 
         assertThat(written).isFalse();
         assertThat(paused.controller.owns("a")).isFalse();
+        step(1, paused);
         assertThat(paused.released).containsExactly("a");
     }
 
@@ -250,6 +251,59 @@ class ControllerTest {
 
         assertThat(delays).containsExactly(200L, 400L, 800L);
         assertThat(second.calls).isEmpty();
+    }
+
+    @Test
+    void keepsStateIfTheSameReplicaRegainsItsLeaseDuringACall() {
+        Replica replica = new Replica("one", "a");
+        AtomicBoolean written = new AtomicBoolean();
+        replica.action = (_, context) -> {
+            replica.action = (_, _) -> {};
+            nanos.addAndGet(LEASE.plus(RETRY).toNanos());
+            step(1, replica);
+            context.commit("tentative", _ -> true, _ -> "final", (_, _) -> written.set(true));
+        };
+
+        step(2, replica);
+
+        assertThat(written).isFalse();
+        assertThat(replica.controller.owns("a")).isTrue();
+        assertThat(replica.released).isEmpty();
+    }
+
+    @Test
+    void onlyASuccessfulAttemptResetsTheFailureCount() {
+        Replica replica = new Replica("one", "a");
+        List<Integer> counts = new ArrayList<>();
+        replica.action = (_, context) -> {
+            counts.add(context.failureCount());
+            switch (counts.size()) {
+                case 1, 3 -> throw new IllegalStateException("broken");
+                case 2 -> context.keepFailureCount();
+                default -> {}
+            }
+        };
+
+        step(10, replica);
+
+        assertThat(counts).startsWith(0, 1, 1, 2, 0);
+    }
+
+    @Test
+    void workerPerKeyRunsAllKeysWhileTheyBlock() {
+        Replica replica =
+                new Replica("one", IntStream.range(0, 20).mapToObj(i -> "k" + i).toArray(String[]::new));
+        Semaphore unblock = new Semaphore(0);
+        replica.action = (_, _) -> unblock.acquireUninterruptibly();
+        Controller<String> controller = new ReconcilerRuntime(store, store, "one", nanos::get, replica.meters)
+                .newController(new ControllerOptions("wide", ControllerOptions.WORKER_PER_KEY, LEASE, RETRY), replica);
+        controller.start();
+        try {
+            await().until(() -> replica.calls.containsAll(replica.keys));
+        } finally {
+            unblock.release(1_000);
+            controller.stop();
+        }
     }
 
     private void step(int times, Replica... replicas) {
