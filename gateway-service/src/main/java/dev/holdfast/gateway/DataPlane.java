@@ -11,7 +11,6 @@ import dev.holdfast.gateway.forwarding.ClusterWebFilter;
 import dev.holdfast.gateway.forwarding.ConnectionPool;
 import dev.holdfast.gateway.forwarding.ExplainHeadersFilter;
 import dev.holdfast.gateway.forwarding.ExplainSettings;
-import dev.holdfast.gateway.forwarding.ForwardedRequest;
 import dev.holdfast.gateway.forwarding.ForwardingFilter;
 import dev.holdfast.gateway.forwarding.NodeClient;
 import dev.holdfast.gateway.forwarding.NodeProbes;
@@ -63,10 +62,7 @@ import org.springframework.core.annotation.Order;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.server.HttpServer;
 
-/**
- * Configures the data port, which receives client requests. It serves only what is imported here: no actuator and no
- * control API.
- */
+/** Configures the data port for client requests. It serves only what is imported here: no actuator or control API. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableConfigurationProperties({ExplainSettings.class, PathSettings.class, WarmUpSettings.class, TlsSettings.class})
 @ImportAutoConfiguration({
@@ -90,8 +86,7 @@ public class DataPlane {
             GatewaySettings settings,
             NanoClock nanoClock,
             List<ForwardingStage> stages) {
-        return new ClusterWebFilter(
-                filters, table, registry, new ForwardedRequest.Context(settings.limits(), nanoClock), stages);
+        return new ClusterWebFilter(filters, table, registry, settings.limits(), nanoClock, stages);
     }
 
     @Bean
@@ -148,8 +143,7 @@ public class DataPlane {
             NettyWriteResponseFilter responseWriter,
             InstantSource clock,
             NanoClock nanoClock) {
-        return new WarmUp(
-                warmUpSettings.warmUpDuration(), settings, responseWriter, new WarmUp.Clocks(clock, nanoClock));
+        return new WarmUp(warmUpSettings.warmUpDuration(), settings, responseWriter, clock, nanoClock);
     }
 
     /** Created only if configured, because every request passes through it. */

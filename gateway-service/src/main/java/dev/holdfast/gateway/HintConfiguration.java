@@ -18,10 +18,7 @@ import org.springframework.context.annotation.Import;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
-/**
- * Configures failure hints to the observers. Hints are disabled without a service token, because observers would reject
- * them.
- */
+/** Configures failure hints. They are disabled without a service token, because observers would reject them. */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
 @EnableConfigurationProperties(AccessSettings.class)

@@ -6,7 +6,7 @@ import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
+import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.distance.ConnectLatencyProbe;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.ejection.OutlierDetector;
@@ -31,6 +31,8 @@ import java.time.Clock;
 import java.time.InstantSource;
 import java.util.UUID;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -83,11 +85,7 @@ class RoutingConfiguration {
 
     @Bean(initMethod = "start")
     RegionLatencyMonitor regionDistances(RoutingTableHolder table, NanoClock nanoClock) {
-        return new RegionLatencyMonitor(
-                table,
-                new ConnectLatencyProbe(nanoClock),
-                Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().name("region-distances").daemon().factory()));
+        return new RegionLatencyMonitor(table, new ConnectLatencyProbe(nanoClock), daemonScheduler("region-distances"));
     }
 
     @Bean
@@ -98,16 +96,14 @@ class RoutingConfiguration {
             NanoClock nanoClock,
             LocalitySettings settings,
             RegionLatencyMonitor monitor) {
-        return new ClusterForwardingRegistry(
-                new ClusterLoadBalancer.BalancerContext(
-                        table,
-                        outlierDetector,
-                        nodes::of,
-                        ThreadLocalRandom::current,
-                        nanoClock,
-                        settings.locality(),
-                        monitor::nearestRegions),
-                nanoClock);
+        return new ClusterForwardingRegistry(new BalancerContext(
+                table,
+                outlierDetector,
+                nodes::of,
+                ThreadLocalRandom::current,
+                nanoClock,
+                settings.locality(),
+                monitor::nearestRegions));
     }
 
     @Bean
@@ -117,12 +113,7 @@ class RoutingConfiguration {
 
     @Bean
     SnapshotWriter snapshotWriter(SnapshotFile file, InstantSource clock, MeterRegistry meters) {
-        return new SnapshotWriter(
-                file,
-                clock,
-                Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().name("snapshot").daemon().factory()),
-                meters);
+        return new SnapshotWriter(file, clock, daemonScheduler("snapshot"), meters);
     }
 
     /** Prefers failover-service, which reads every change without delay in any case. */
@@ -148,12 +139,9 @@ class RoutingConfiguration {
         ClusterState start = updater.startFrom(file.read());
         tcp.accept(start);
         String id = environment.getProperty("HOSTNAME", "gateway-service") + "-" + UUID.randomUUID();
-        RoutingFeedClient feed = new RoutingFeedClient(
-                id,
-                transport,
-                start,
-                Thread.ofPlatform().name("routing-feed-", 1).daemon().factory(),
-                nanoClock);
+        ThreadFactory threads =
+                Thread.ofPlatform().name("routing-feed-", 1).daemon().factory();
+        RoutingFeedClient feed = new RoutingFeedClient(id, transport, start, threads, nanoClock);
         // Update the TCP listeners first: callers infer from the table revision that a node gets no new traffic.
         feed.onChange(tcp);
         feed.onChange(updater);
@@ -193,5 +181,10 @@ class RoutingConfiguration {
                         .withDetail(
                                 "reason", "no routing table has been loaded from the routing feed or a snapshot yet")
                         .build();
+    }
+
+    private static ScheduledExecutorService daemonScheduler(String name) {
+        return Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().name(name).daemon().factory());
     }
 }

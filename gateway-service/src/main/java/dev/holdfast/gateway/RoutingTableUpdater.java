@@ -16,10 +16,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Applies each new cluster state to the routing table, and notifies the components that hold per-node or per-cluster
- * state.
- */
+/** Applies each cluster state to the routing table, and notifies the holders of per-node or per-cluster state. */
 final class RoutingTableUpdater implements Consumer<ClusterState> {
 
     private static final Logger log = LoggerFactory.getLogger(RoutingTableUpdater.class);
@@ -32,11 +29,7 @@ final class RoutingTableUpdater implements Consumer<ClusterState> {
     private final GatewayMeters meters;
     private final HintSender hints;
 
-    /**
-     * Creates an updater.
-     *
-     * @param routingState maps the stored state to the state that this gateway uses for routing
-     */
+    /** @param routingState maps the stored state to the state that this gateway uses for routing */
     RoutingTableUpdater(
             UnaryOperator<ClusterState> routingState,
             RoutingTableHolder table,

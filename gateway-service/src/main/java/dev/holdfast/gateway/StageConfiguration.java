@@ -10,6 +10,7 @@ import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.settings.RoleSettings;
+import dev.holdfast.gateway.stage.StageClocks;
 import dev.holdfast.model.state.ClusterState;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
@@ -30,38 +31,28 @@ import reactor.core.scheduler.Schedulers;
 public class StageConfiguration {
 
     @Bean
+    StageClocks stageClocks(InstantSource clock, NanoClock nanoClock) {
+        return new StageClocks(clock, nanoClock, Schedulers.parallel());
+    }
+
+    @Bean
     @Order(1)
     ResponseCache responseCache(
             CacheLimits limits,
             GatewaySettings settings,
-            InstantSource clock,
-            NanoClock nanoClock,
+            StageClocks clocks,
             GatewayMeters meters,
             MeterRegistry registry,
             RoutingFeedClient feed) {
-        return subscribe(
-                feed,
-                new ResponseCache(
-                        limits,
-                        settings.parseTrustedProxies(),
-                        new ResponseCache.Clocks(clock, nanoClock, Schedulers.parallel()),
-                        meters,
-                        registry));
+        return subscribe(feed, new ResponseCache(limits, settings.parseTrustedProxies(), clocks, meters, registry));
     }
 
     /** A global gateway injects no faults, because the regional gateways already do. */
     @Bean
     @Order(2)
     FaultInjection faultInjection(
-            InstantSource clock,
-            NanoClock nanoClock,
-            MeterRegistry registry,
-            RoutingFeedClient feed,
-            RoleSettings role) {
-        FaultInjection faults = new FaultInjection(
-                new FaultInjection.Clocks(clock, nanoClock, Schedulers.parallel()),
-                StageConfiguration::randomPercentile,
-                registry);
+            StageClocks clocks, MeterRegistry registry, RoutingFeedClient feed, RoleSettings role) {
+        FaultInjection faults = new FaultInjection(clocks, StageConfiguration::randomPercentile, registry);
         return role.isGlobal() ? faults : subscribe(feed, faults);
     }
 

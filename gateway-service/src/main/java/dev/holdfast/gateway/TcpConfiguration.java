@@ -34,7 +34,9 @@ class TcpConfiguration {
         return new TcpProxy(
                 settings,
                 Set.copyOf(List.of(gateway.dataPort(), gateway.controlPort())),
-                new TcpProxy.Dependencies(meters, node -> hints.reportFailure(node, "refused"), nanoClock));
+                meters,
+                node -> hints.reportFailure(node, "refused"),
+                nanoClock);
     }
 
     /** Stops accepting first, so that new connections go to other gateways while this one drains. */
@@ -48,16 +50,12 @@ class TcpConfiguration {
     @Bean
     HealthIndicator tcpListeners(TcpProxy tcp) {
         return () -> {
-            List<UnservedListener> unserved = tcp.unservedListeners();
+            List<String> unserved = tcp.unservedListeners().stream()
+                    .map(TcpConfiguration::describe)
+                    .toList();
             return unserved.isEmpty()
                     ? Health.up().build()
-                    : Health.outOfService()
-                            .withDetail(
-                                    "unserved",
-                                    unserved.stream()
-                                            .map(TcpConfiguration::describe)
-                                            .toList())
-                            .build();
+                    : Health.outOfService().withDetail("unserved", unserved).build();
         };
     }
 

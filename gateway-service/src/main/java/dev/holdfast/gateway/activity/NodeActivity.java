@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.activity;
 
 import dev.holdfast.api.gateway.GatewayNodeView;
-import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -26,7 +26,7 @@ public interface NodeActivity {
     List<NodeTrafficView> trafficByNode(ClusterId cluster);
 
     /** Returns the forwarded traffic by cluster and region. */
-    List<GatewayTrafficView.Forwarded> trafficByRegion();
+    List<Forwarded> trafficByRegion();
 
     /** Returns the last failure of the node that this gateway has observed since startup. */
     Optional<ObservedFailure> lastFailure(NodeId node);

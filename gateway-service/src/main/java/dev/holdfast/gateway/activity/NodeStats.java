@@ -27,11 +27,7 @@ public final class NodeStats implements NodeLoad {
     private volatile boolean hasResponded;
     private volatile @Nullable ObservedFailure lastFailure;
 
-    /**
-     * Creates empty statistics.
-     *
-     * @param region empty if the node is no longer in the routing table
-     */
+    /** @param region empty if the node is no longer in the routing table */
     NodeStats(NodeId node, ClusterId cluster, Optional<RegionId> region) {
         this.node = node;
         this.cluster = cluster;

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.activity;
 
 import dev.holdfast.api.gateway.GatewayNodeView;
-import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.ejection.OutlierDetector;
@@ -37,8 +37,6 @@ public final class NodeStatsRegistry implements NodeActivity {
     private final ToIntFunction<NodeId> connections;
 
     /**
-     * Creates an empty registry.
-     *
      * @param connections returns the number of TCP connections to a node; it only decreases once the table takes the
      *     node out of service
      */
@@ -69,16 +67,15 @@ public final class NodeStatsRegistry implements NodeActivity {
 
     /** Removes idle entries that are no longer routed, and returns the nodes that are no longer in the table. */
     public List<NodeId> onTableChanged(RoutingTable now) {
-        statsByNode
-                .values()
-                .forEach(known -> known.values().removeIf(stats -> {
-                    boolean unused =
-                            stats.outstanding() == 0 && !isRoutedTo(now.cluster(stats.cluster()), stats.node());
-                    if (unused) {
-                        totals.addRemovedNode(stats);
-                    }
-                    return unused;
-                }));
+        for (Map<ClusterId, NodeStats> known : statsByNode.values()) {
+            known.values().removeIf(stats -> {
+                boolean unused = stats.outstanding() == 0 && !isRoutedTo(now.cluster(stats.cluster()), stats.node());
+                if (unused) {
+                    totals.addRemovedNode(stats);
+                }
+                return unused;
+            });
+        }
         List<NodeId> removed = statsByNode.entrySet().stream()
                 .filter(known -> known.getValue().isEmpty() && now.clusterOf(known.getKey()) == null)
                 .map(Map.Entry::getKey)
@@ -128,7 +125,7 @@ public final class NodeStatsRegistry implements NodeActivity {
     }
 
     @Override
-    public List<GatewayTrafficView.Forwarded> trafficByRegion() {
+    public List<Forwarded> trafficByRegion() {
         return totals.totalsIncluding(statsByNode.values().stream().flatMap(known -> known.values().stream()));
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.activity;
 
-import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
@@ -23,35 +23,29 @@ final class RegionTrafficTotals {
         Total plus(Total other) {
             return new Total(responses + other.responses, errors + other.errors, totalLatency.plus(other.totalLatency));
         }
-
-        static Total of(NodeStats node) {
-            return new Total(node.responses(), node.errors(), node.totalLatency());
-        }
     }
 
     void addRemovedNode(NodeStats node) {
-        node.region()
-                .ifPresent(region -> removedTotals.merge(new Key(node.cluster(), region), Total.of(node), Total::plus));
+        add(removedTotals, node);
     }
 
-    /**
-     * Returns the totals of the removed and the current nodes.
-     *
-     * @param current the statistics of the current nodes
-     */
-    List<GatewayTrafficView.Forwarded> totalsIncluding(Stream<NodeStats> current) {
+    private static void add(Map<Key, Total> totals, NodeStats node) {
+        Total total = new Total(node.responses(), node.errors(), node.totalLatency());
+        node.region().ifPresent(region -> totals.merge(new Key(node.cluster(), region), total, Total::plus));
+    }
+
+    /** Returns the totals of the removed and the current nodes. */
+    List<Forwarded> totalsIncluding(Stream<NodeStats> current) {
         Map<Key, Total> all = new HashMap<>(removedTotals);
-        current.forEach(node -> node.region()
-                .ifPresent(region -> all.merge(new Key(node.cluster(), region), Total.of(node), Total::plus)));
+        current.forEach(node -> add(all, node));
         return all.entrySet().stream()
-                .map(entry -> new GatewayTrafficView.Forwarded(
+                .map(entry -> new Forwarded(
                         entry.getKey().cluster(),
                         entry.getKey().region(),
                         entry.getValue().responses(),
                         entry.getValue().errors(),
                         entry.getValue().totalLatency()))
-                .sorted(Comparator.comparing(GatewayTrafficView.Forwarded::cluster)
-                        .thenComparing(GatewayTrafficView.Forwarded::region))
+                .sorted(Comparator.comparing(Forwarded::cluster).thenComparing(Forwarded::region))
                 .toList();
     }
 }

@@ -18,9 +18,7 @@ import java.util.stream.Collectors;
  */
 record Candidates(List<Tier> tiers, boolean panic) {
 
-    /**
-     * The overprovisioning factor, as in Envoy: a tier spills over when less than 100/140 of its weight is available.
-     */
+    /** As in Envoy, a tier spills over when less than 100/140 of its weight is available. */
     private static final double OVERPROVISIONING = 1.4;
 
     /**

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.balancing;
 
+import dev.holdfast.gateway.balancing.SubsetBalancer.SubsetKey;
 import dev.holdfast.gateway.ejection.EjectedNodes;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.Locality;
@@ -44,17 +45,14 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
     private static final RegionPreference NO_PREFERENCE =
             new RegionPreference(RegionPolicy.WEIGHTED, List.of(), Map.of());
 
-    /**
-     * There is one subset per region order and label set. The cache is cleared at this size, which takes many order
-     * changes.
-     */
+    /** One subset exists per region order and label set. The cache is cleared at this size, which is rare. */
     private static final int MAX_SUBSETS = 1000;
 
     private final ClusterId cluster;
-    private final BalancerContext balancerContext;
+    private final BalancerContext context;
     private final Optional<RegionId> localRegion;
     private final SubsetBalancer defaultSubset;
-    private final Map<SubsetBalancer.SubsetKey, SubsetBalancer> subsets = new ConcurrentHashMap<>();
+    private final Map<SubsetKey, SubsetBalancer> subsets = new ConcurrentHashMap<>();
 
     /** Guarded by this. */
     private SlowStart slowStart = SlowStart.NONE;
@@ -81,87 +79,82 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
             Optional<Locality> locality,
             Supplier<List<RegionId>> nearest) {}
 
-    public ClusterLoadBalancer(ClusterId cluster, BalancerContext balancerContext) {
+    public ClusterLoadBalancer(ClusterId cluster, BalancerContext context) {
         this.cluster = cluster;
-        this.balancerContext = balancerContext;
-        this.localRegion = balancerContext.locality().map(Locality::region);
-        this.defaultSubset =
-                new SubsetBalancer(cluster, SubsetBalancer.SubsetKey.ALL_NODES, balancerContext, this::slowStart);
+        this.context = context;
+        this.localRegion = context.locality().map(Locality::region);
+        this.defaultSubset = new SubsetBalancer(cluster, SubsetKey.ALL_NODES, context, this::slowStart);
     }
 
     @Override
     @SuppressWarnings("rawtypes") // The interface declares a raw type.
     public Mono<Response<ServiceInstance>> choose(Request request) {
-        NodeRequest nodeRequest = request.getContext() instanceof NodeRequest context ? context : NodeRequest.ANY;
+        NodeRequest criteria = request.getContext() instanceof NodeRequest given ? given : NodeRequest.ANY;
         return Mono.fromSupplier(() -> {
-            SelectedNode picked = subsetBalancerFor(nodeRequest).pick(nodeRequest);
+            SelectedNode picked = subsetBalancerFor(criteria).pick(criteria);
             return picked == null ? new EmptyResponse() : new DefaultResponse(picked);
         });
     }
 
     /** Returns whether {@link #choose} would currently find an untried node. */
-    public boolean hasUntried(NodeRequest nodeRequest) {
-        return subsetBalancerFor(nodeRequest).hasUntried(nodeRequest.attempted());
+    public boolean hasUntried(NodeRequest request) {
+        return subsetBalancerFor(request).hasUntried(request.attempted());
     }
 
     /**
      * Returns whether only the per-node concurrency limit can have caused {@link #choose} to find no node. A node may
      * have capacity again by now.
      */
-    public boolean wasAtCapacity(NodeRequest nodeRequest) {
-        return subsetBalancerFor(nodeRequest).wasAtCapacity(nodeRequest.attempted());
+    public boolean wasAtCapacity(NodeRequest request) {
+        return subsetBalancerFor(request).wasAtCapacity(request.attempted());
     }
 
     /** Returns whether the request is pinned to {@code target} and that node can still accept requests. */
-    public boolean isPinnedTo(NodeRequest nodeRequest, Target target) {
-        return (nodeRequest.session() != null || nodeRequest.boundNode() != null)
-                && subsetBalancerFor(nodeRequest).isPinnedTo(nodeRequest, target);
+    public boolean isPinnedTo(NodeRequest request, Target target) {
+        return (request.session() != null || request.boundNode() != null)
+                && subsetBalancerFor(request).isPinnedTo(request, target);
     }
 
-    /**
-     * Returns whether the cluster is in panic mode, in which requests are distributed over all nodes regardless of
-     * health.
-     */
+    /** Returns whether the cluster is in panic mode, which uses all nodes regardless of health. */
     public boolean isInPanic() {
         return subsetBalancerFor(NodeRequest.ANY).isInPanic();
     }
 
     /** Shared by all subsets, because a new or long unused subset has not observed when nodes became available. */
     private synchronized SlowStart slowStart() {
-        RoutedCluster routed = balancerContext.table().get().cluster(cluster);
+        RoutedCluster routed = context.table().get().cluster(cluster);
         if (routed != null) {
-            EjectedNodes ejected = balancerContext.outlierDetector().ejectedNodes(cluster);
+            EjectedNodes ejected = context.outlierDetector().ejectedNodes(cluster);
             Duration time = routed.settings().balancing().slowStart();
-            long now = balancerContext.nanoClock().getAsLong();
+            long now = context.nanoClock().getAsLong();
             slowStart = slowStart.withTargets(Candidates.availableTargets(routed.serving(), ejected), time, now);
         }
         return slowStart;
     }
 
-    private SubsetBalancer subsetBalancerFor(NodeRequest nodeRequest) {
-        RoutingTable table = balancerContext.table().get();
+    private SubsetBalancer subsetBalancerFor(NodeRequest request) {
+        RoutingTable table = context.table().get();
         RoutedCluster routed = table.cluster(cluster);
-        RegionPriorities regions =
-                routed == null ? RegionPriorities.NONE : regionPriorities(table, routed, nodeRequest);
-        if (nodeRequest.labels().isEmpty() && regions.isEmpty()) {
+        RegionPriorities regions = routed == null ? RegionPriorities.NONE : regionPriorities(table, routed, request);
+        if (request.labels().isEmpty() && regions.isEmpty()) {
             return defaultSubset;
         }
-        SubsetBalancer.SubsetKey subsetKey = new SubsetBalancer.SubsetKey(nodeRequest.labels(), regions);
+        SubsetKey subsetKey = new SubsetKey(request.labels(), regions);
         SubsetBalancer cached = subsets.get(subsetKey);
         return cached != null ? cached : newSubsetBalancer(subsetKey, routed);
     }
 
-    private RegionPriorities regionPriorities(RoutingTable table, RoutedCluster routed, NodeRequest nodeRequest) {
+    private RegionPriorities regionPriorities(RoutingTable table, RoutedCluster routed, NodeRequest request) {
         RegionOrder order = regionOrder(routed);
         List<RegionId> first = order.preferredRegions(
-                nodeRequest.client(), localRegion, balancerContext.nearest().get());
+                request.client(), localRegion, context.nearest().get());
         Map<RegionId, Integer> shares = table.regionShares();
         // With the LOCAL policy, the region share was already applied when the client was routed to this gateway.
         boolean prefersLocalRegion = order.prefersLocalRegion() && !routed.isBehindGateways();
         if (shares.isEmpty() || prefersLocalRegion) {
             return first.isEmpty() ? RegionPriorities.NONE : new RegionPriorities(first, Set.of());
         }
-        return new RegionPriorities(first, deprioritizedRegions(shares, requestPercentile(routed, nodeRequest)));
+        return new RegionPriorities(first, deprioritizedRegions(shares, requestPercentile(routed, request)));
     }
 
     /** Returns the regions that receive a request of this percentile only if all other regions lack capacity. */
@@ -173,16 +166,15 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** Returns a value from 0 to 100. With consistent hashing, requests with the same key get the same value. */
-    private double requestPercentile(RoutedCluster routed, NodeRequest nodeRequest) {
+    private double requestPercentile(RoutedCluster routed, NodeRequest request) {
         boolean byKey = routed.settings().balancing().policy() == BalancingPolicy.CONSISTENT_HASH;
         return 100
                 * (byKey
-                        ? ConsistentHash.unitHash(nodeRequest.key())
-                        : balancerContext.random().get().nextDouble());
+                        ? ConsistentHash.unitHash(request.key())
+                        : context.random().get().nextDouble());
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // The instance changes only when the cluster is reloaded, and equals is slow.
+    @SuppressWarnings("ReferenceEquality") // The instance changes only on a reload, and equals is slow.
     private RegionOrder regionOrder(RoutedCluster routed) {
         RegionPreference declared = routed.settings().balancing().regions().orElse(NO_PREFERENCE);
         CachedPreference cached = preference;
@@ -195,7 +187,7 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** Creates a subset, and evicts those that no route uses. Routes change rarely, so this is often enough. */
-    private SubsetBalancer newSubsetBalancer(SubsetBalancer.SubsetKey subsetKey, @Nullable RoutedCluster routed) {
+    private SubsetBalancer newSubsetBalancer(SubsetKey subsetKey, @Nullable RoutedCluster routed) {
         if (subsets.size() >= MAX_SUBSETS) {
             subsets.clear();
         }
@@ -205,7 +197,6 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
             // Mirrored requests match no route of this cluster and have no labels.
             subsets.keySet().removeIf(cached -> !cached.labels().isEmpty() && !declared.contains(cached.labels()));
         }
-        return subsets.computeIfAbsent(
-                subsetKey, key -> new SubsetBalancer(cluster, key, balancerContext, this::slowStart));
+        return subsets.computeIfAbsent(subsetKey, key -> new SubsetBalancer(cluster, key, context, this::slowStart));
     }
 }

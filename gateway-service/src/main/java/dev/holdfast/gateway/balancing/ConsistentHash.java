@@ -62,10 +62,7 @@ final class ConsistentHash implements TargetSelector {
         return outstanding < Math.max(MIN_LOAD_BOUND, Math.ceil(MAX_LOAD_FACTOR * share));
     }
 
-    /**
-     * Hashes the key to a value between 0 and 1. The value is the same in every process and independent of the node
-     * scores.
-     */
+    /** Hashes the key to a value between 0 and 1, equal in every process and independent of the node scores. */
     static double unitHash(long key) {
         return toUnitInterval(mix(~mix(key)));
     }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Power of two choices: picks two distinct targets at random by weight, and uses the second only if the first is
- * expected to be significantly slower. The estimate combines latency (see {@link PeakEwmaLatency}) and in-flight requests
- * per weight.
+ * expected to be significantly slower. The estimate combines latency (see {@link PeakEwmaLatency}) and in-flight
+ * requests per weight.
  */
 final class LeastRequest implements TargetSelector {
 

@@ -24,15 +24,5 @@ public record NodeRequest(
         @Nullable InetAddress client,
         @Nullable NodeId boundNode) {
 
-    static final NodeRequest ANY = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true);
-
-    /** Creates a request without a client address or a bound node. */
-    NodeRequest(
-            long key,
-            AttemptedNodes attempted,
-            Map<String, String> labels,
-            @Nullable String session,
-            boolean retryable) {
-        this(key, attempted, labels, session, retryable, null, null);
-    }
+    static final NodeRequest ANY = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, null, null);
 }

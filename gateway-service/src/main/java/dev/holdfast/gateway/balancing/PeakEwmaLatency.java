@@ -10,10 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class PeakEwmaLatency {
 
-    /**
-     * A tick is about one millisecond, so that a timestamp fits in 32 bits. After 25 days, a timestamp wraps and
-     * appears recent.
-     */
+    /** A tick is about 1 ms, so that a timestamp fits in 32 bits. After 25 days, it wraps and appears recent. */
     private static final int NANOS_TO_TICKS_SHIFT = 20;
 
     /** The estimate decays to 1/e in 10 s, as in Finagle and Linkerd. */

@@ -10,10 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Tracks nodes that have recently become available, and reduces their weight while they warm up. Immutable. All times
- * are monotonic.
- */
+/** Reduces the weight of newly available nodes while they warm up. Immutable. All times are monotonic. */
 final class SlowStart {
 
     private static final double MIN_WEIGHT_FRACTION = 0.1;

@@ -2,6 +2,7 @@ package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.StickyCookie;
 import java.util.HashMap;
 import java.util.List;
@@ -27,23 +28,25 @@ record StickySessions(StickyCookie.Scope scope, Map<String, Target> byToken) {
 
     /** Returns an untried target with capacity that matches the session, or null if there is none. */
     @Nullable
-    Target pick(TierSelector tierSelector, NodeRequest request, Predicate<Target> hasCapacity) {
-        if (request.boundNode() != null) {
-            return tierSelector.pick(
+    Target pick(TierSelector tiers, NodeRequest request, Predicate<Target> hasCapacity) {
+        AttemptedNodes attempted = request.attempted();
+        NodeId bound = request.boundNode();
+        if (bound != null) {
+            return tiers.pick(
                     request.key(),
-                    request.attempted(),
-                    hasCapacity.and(target -> target.id().equals(request.boundNode())));
+                    attempted,
+                    hasCapacity.and(target -> target.id().equals(bound)));
         }
         Target pinned = find(request);
         if (pinned == null) {
             return null;
         }
         return switch (scope) {
-            case NODE -> !request.attempted().includesNodeOf(pinned) && hasCapacity.test(pinned) ? pinned : null;
+            case NODE -> !attempted.includesNodeOf(pinned) && hasCapacity.test(pinned) ? pinned : null;
             case REGION ->
-                tierSelector.pick(
+                tiers.pick(
                         request.key(),
-                        request.attempted(),
+                        attempted,
                         hasCapacity.and(target -> target.region().equals(pinned.region())));
         };
     }

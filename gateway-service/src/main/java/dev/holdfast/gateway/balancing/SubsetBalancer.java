@@ -10,6 +10,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class SubsetBalancer {
     private final ClusterId cluster;
     private final SubsetKey subsetKey;
     private final String name;
-    private final BalancerContext balancerContext;
+    private final BalancerContext context;
     private final Supplier<SlowStart> slowStart;
     private volatile @Nullable Selection selection;
 
@@ -51,8 +52,8 @@ final class SubsetBalancer {
             SlowStart starts,
             long validUntil) {
 
-        boolean isBuiltFrom(RoutedCluster routed, EjectedNodes nowEjected) {
-            return cluster == routed && ejected == nowEjected;
+        SelectedNode select(Target target, int maxRequests) {
+            return new SelectedNode(cluster, target, panic, maxRequests);
         }
     }
 
@@ -66,17 +67,12 @@ final class SubsetBalancer {
         static final SubsetKey ALL_NODES = new SubsetKey(Map.of(), RegionPriorities.NONE);
     }
 
-    /**
-     * Creates a balancer for one subset.
-     *
-     * @param slowStart supplies the slow start state of the whole cluster
-     */
-    SubsetBalancer(
-            ClusterId cluster, SubsetKey subsetKey, BalancerContext balancerContext, Supplier<SlowStart> slowStart) {
+    /** @param slowStart supplies the slow start state of the whole cluster */
+    SubsetBalancer(ClusterId cluster, SubsetKey subsetKey, BalancerContext context, Supplier<SlowStart> slowStart) {
         this.cluster = cluster;
         this.subsetKey = subsetKey;
         this.name = subsetKey.labels().isEmpty() ? cluster.value() : cluster + " with " + subsetKey.labels();
-        this.balancerContext = balancerContext;
+        this.context = context;
         this.slowStart = slowStart;
     }
 
@@ -91,14 +87,10 @@ final class SubsetBalancer {
                 ? pick(current, request, limit.withinHalfOpenLimit(request.retryable()))
                 : null;
         if (withinLimit != null) {
-            return toSelectedNode(current, withinLimit, limit.halfOpenLimit(withinLimit, request.retryable()));
+            return current.select(withinLimit, limit.halfOpenLimit(withinLimit, request.retryable()));
         }
         Target picked = pick(current, request, limit.withinConfiguredLimit());
-        return picked == null ? null : toSelectedNode(current, picked, limit.configuredLimit());
-    }
-
-    private static SelectedNode toSelectedNode(Selection current, Target target, int maxRequests) {
-        return new SelectedNode(current.cluster(), target, current.panic(), maxRequests);
+        return picked == null ? null : current.select(picked, limit.configuredLimit());
     }
 
     private static @Nullable Target pick(Selection current, NodeRequest request, Predicate<Target> hasCapacity) {
@@ -136,19 +128,19 @@ final class SubsetBalancer {
     }
 
     private @Nullable Selection currentSelection() {
-        RoutedCluster routed = balancerContext.table().get().cluster(cluster);
+        RoutedCluster routed = context.table().get().cluster(cluster);
         if (routed == null) {
             return null;
         }
-        EjectedNodes ejected = balancerContext.outlierDetector().ejectedNodes(cluster);
+        EjectedNodes ejected = context.outlierDetector().ejectedNodes(cluster);
         Selection cached = selection;
         return cached != null && isCurrent(cached, routed, ejected) ? cached : refreshSelection(routed, ejected);
     }
 
     private boolean isCurrent(Selection cached, RoutedCluster routed, EjectedNodes ejected) {
-        return cached.isBuiltFrom(routed, ejected)
-                && (!cached.starts().isInProgress()
-                        || balancerContext.nanoClock().getAsLong() - cached.validUntil() < 0);
+        return cached.cluster() == routed
+                && cached.ejected() == ejected
+                && (!cached.starts().isInProgress() || context.nanoClock().getAsLong() - cached.validUntil() < 0);
     }
 
     private synchronized Selection refreshSelection(RoutedCluster routed, EjectedNodes ejected) {
@@ -160,7 +152,7 @@ final class SubsetBalancer {
         RoutedCluster subset = routed.withLabels(subsetKey.labels()).withRegionPriorities(subsetKey.regions());
         List<Target> available = Candidates.availableTargets(subset.serving(), ejected);
         SlowStart starts = slowStart.get();
-        long now = balancerContext.nanoClock().getAsLong();
+        long now = context.nanoClock().getAsLong();
         Candidates candidates = Candidates.of(subset, starts.applyWeights(available, balancing.slowStart(), now));
         logPanicChange(candidates.panic(), cached != null && cached.panic(), subset);
         Selection built = new Selection(
@@ -198,19 +190,18 @@ final class SubsetBalancer {
                 (targets, before) -> createSelector(balancing.policy(), targets, before);
         // In panic mode the capacity of each zone is unknown.
         boolean preferZone = balancing.preferZone() && !candidates.panic();
-        Optional<Locality> locality = preferZone ? balancerContext.locality() : Optional.empty();
-        List<TierSelector.Entry> entries = candidates.tiers().stream()
-                .map(tier -> {
-                    TargetSelector before = previous == null ? null : previous.selectorForTier(tier.number());
-                    TargetSelector targetSelector = locality.map(local -> ZoneAwareRouting.of(
-                                    tier.targets(), local, before, factory, balancerContext.random()))
-                            .orElseGet(() -> factory.create(tier.targets(), before));
-                    return new TierSelector.Entry(tier, targetSelector);
-                })
-                .toList();
+        Optional<Locality> locality = preferZone ? context.locality() : Optional.empty();
+        List<TierSelector.Entry> entries = new ArrayList<>();
+        for (Candidates.Tier tier : candidates.tiers()) {
+            TargetSelector before = previous == null ? null : previous.selectorForTier(tier.number());
+            TargetSelector selector = locality.isPresent()
+                    ? ZoneAwareRouting.of(tier.targets(), locality.get(), before, factory, context.random())
+                    : factory.create(tier.targets(), before);
+            entries.add(new TierSelector.Entry(tier, selector));
+        }
         LongToDoubleFunction draw = balancing.policy() == BalancingPolicy.CONSISTENT_HASH
                 ? ConsistentHash::secondUnitHash
-                : key -> balancerContext.random().get().nextDouble();
+                : key -> context.random().get().nextDouble();
         return new TierSelector(entries, draw);
     }
 
@@ -219,13 +210,12 @@ final class SubsetBalancer {
         return switch (policy) {
             case WEIGHTED_ROUND_ROBIN -> new WeightedRoundRobin(targets, previous);
             case LEAST_REQUEST ->
-                new LeastRequest(
-                        targets, target -> loadOf(target.id()), balancerContext.random(), balancerContext.nanoClock());
+                new LeastRequest(targets, target -> loadOf(target.id()), context.random(), context.nanoClock());
             case CONSISTENT_HASH -> new ConsistentHash(targets, target -> loadOf(target.id()));
         };
     }
 
     private NodeLoad loadOf(NodeId node) {
-        return balancerContext.loads().apply(node, cluster);
+        return context.loads().apply(node, cluster);
     }
 }

@@ -17,11 +17,9 @@ final class TierSelector {
     private final LongToDoubleFunction sampler;
 
     /** A tier and its target selector. */
-    record Entry(Candidates.Tier tier, TargetSelector targetSelector) {}
+    record Entry(Candidates.Tier tier, TargetSelector selector) {}
 
     /**
-     * Creates a selector.
-     *
      * @param entries empty if no node can accept a request
      * @param sampler maps the request key to a value from 0 to 1
      */
@@ -39,22 +37,22 @@ final class TierSelector {
             return null;
         }
         int index = weightedChoice.isAlwaysFirst() ? 0 : weightedChoice.indexAt(sampler.applyAsDouble(key));
-        Target picked = pickUntried(entries.get(index).targetSelector(), key, attempted, hasCapacity);
+        Target picked = pickUntried(entries.get(index).selector(), key, attempted, hasCapacity);
         for (int i = 0; picked == null && i < entries.size(); i++) {
-            picked = pickUntried(entries.get(i).targetSelector(), key, attempted, hasCapacity);
+            picked = pickUntried(entries.get(i).selector(), key, attempted, hasCapacity);
         }
         return picked;
     }
 
     private static @Nullable Target pickUntried(
-            TargetSelector targetSelector, long key, AttemptedNodes attempted, Predicate<Target> hasCapacity) {
+            TargetSelector selector, long key, AttemptedNodes attempted, Predicate<Target> hasCapacity) {
         if (attempted.targets().isEmpty()) {
-            return targetSelector.pick(key, hasCapacity);
+            return selector.pick(key, hasCapacity);
         }
-        Target inOtherZone = targetSelector.pick(key, hasCapacity.and(target -> !attempted.includesZoneOf(target)));
+        Target inOtherZone = selector.pick(key, hasCapacity.and(target -> !attempted.includesZoneOf(target)));
         return inOtherZone != null
                 ? inOtherZone
-                : targetSelector.pick(key, hasCapacity.and(target -> !attempted.includesNodeOf(target)));
+                : selector.pick(key, hasCapacity.and(target -> !attempted.includesNodeOf(target)));
     }
 
     /** Returns whether any target that matches the predicate is untried. */
@@ -74,7 +72,7 @@ final class TierSelector {
     TargetSelector selectorForTier(int tier) {
         for (Entry entry : entries) {
             if (entry.tier().number() == tier) {
-                return entry.targetSelector();
+                return entry.selector();
             }
         }
         return null;

@@ -7,11 +7,7 @@ final class WeightedChoice {
 
     private final double[] cumulative;
 
-    /**
-     * Creates a distribution.
-     *
-     * @param shares fractions that sum to 1, apart from rounding
-     */
+    /** @param shares fractions that sum to 1, apart from rounding */
     WeightedChoice(List<Double> shares) {
         cumulative = new double[shares.size()];
         double sum = 0;

@@ -18,11 +18,7 @@ final class WeightedRoundRobin implements TargetSelector {
     private final Target[] targets;
     private final long[] credit;
 
-    /**
-     * Creates a selector.
-     *
-     * @param previous the selector whose credits are carried over for the remaining targets
-     */
+    /** @param previous the selector whose credits are carried over for the remaining targets */
     WeightedRoundRobin(List<Target> targets, @Nullable TargetSelector previous) {
         this.targets = targets.toArray(Target[]::new);
         this.credit = new long[this.targets.length];

@@ -2,7 +2,6 @@ package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.routing.Target;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +34,7 @@ final class ZoneAwareRouting implements TargetSelector {
         TargetSelector create(List<Target> targets, @Nullable TargetSelector previous);
     }
 
-    private final Map<Locality, TargetSelector> zones = new TreeMap<>(BY_NAME);
+    private final Map<Locality, TargetSelector> zones;
     private final List<TargetSelector> zonePolicies;
     private final WeightedChoice weightedChoice;
     private final TargetSelector fallback;
@@ -46,8 +45,8 @@ final class ZoneAwareRouting implements TargetSelector {
             WeightedChoice weightedChoice,
             TargetSelector fallback,
             Supplier<RandomGenerator> random) {
-        this.zones.putAll(zones);
-        this.zonePolicies = List.copyOf(this.zones.values());
+        this.zones = zones;
+        this.zonePolicies = List.copyOf(zones.values());
         this.weightedChoice = weightedChoice;
         this.fallback = fallback;
         this.random = random;
@@ -73,12 +72,9 @@ final class ZoneAwareRouting implements TargetSelector {
             zones.put(locality, factory.create(value, before == null ? null : before.zones.get(locality)));
             capacity.put(locality, value.stream().mapToDouble(Target::weight).sum());
         });
-        return new ZoneAwareRouting(
-                zones,
-                new WeightedChoice(
-                        new ArrayList<>(trafficShares(capacity, local).values())),
-                fallback,
-                random);
+        WeightedChoice choice =
+                new WeightedChoice(List.copyOf(trafficShares(capacity, local).values()));
+        return new ZoneAwareRouting(zones, choice, fallback, random);
     }
 
     /**

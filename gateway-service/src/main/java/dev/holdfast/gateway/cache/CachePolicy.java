@@ -77,7 +77,7 @@ final class CachePolicy {
      */
     static Optional<Freshness> freshness(HttpHeaders request, int status, HttpHeaders response, Instant received) {
         CacheControl control = effectiveCacheControl(response);
-        if (!CACHEABLE_STATUSES.contains(status)
+        if (!isCacheableStatus(status)
                 || control.has("no-store")
                 || control.has("private")
                 || response.containsHeader(HttpHeaders.SET_COOKIE)
@@ -98,7 +98,7 @@ final class CachePolicy {
         return allowed && useful ? Optional.of(freshness) : Optional.empty();
     }
 
-    /** Returns the directives for this cache: a valid {@code CDN-Cache-Control} replaces {@code Cache-Control} (RFC 9213). */
+    /** A valid {@code CDN-Cache-Control} replaces {@code Cache-Control} for this cache (RFC 9213). */
     static CacheControl effectiveCacheControl(HttpHeaders response) {
         return cdnCacheControl(response)
                 .orElseGet(() -> CacheControl.of(response.getOrEmpty(HttpHeaders.CACHE_CONTROL)));
@@ -116,17 +116,15 @@ final class CachePolicy {
     }
 
     private static Optional<Duration> freshnessLifetime(CacheControl control, HttpHeaders response, Instant received) {
-        return control.durationOf("s-maxage")
-                .or(() -> control.durationOf("max-age"))
-                .or(() -> Optional.ofNullable(response.get(HttpHeaders.EXPIRES))
-                        .filter(expires -> cdnCacheControl(response).isEmpty())
-                        // Repeated headers join to an invalid date, which means stale (RFC 9111, section 4.2.1).
-                        .map(expires -> timeUntilExpires(
-                                parseDateHeader(response).orElse(received), String.join(", ", expires))));
-    }
-
-    private static Optional<Instant> parseDateHeader(HttpHeaders response) {
-        return Optional.ofNullable(response.getFirst(HttpHeaders.DATE)).flatMap(CachePolicy::parseDate);
+        Optional<Duration> maxAge = control.durationOf("s-maxage").or(() -> control.durationOf("max-age"));
+        List<String> expires = response.get(HttpHeaders.EXPIRES);
+        if (maxAge.isPresent() || expires == null || cdnCacheControl(response).isPresent()) {
+            return maxAge;
+        }
+        String date = response.getFirst(HttpHeaders.DATE);
+        Instant generated = date == null ? received : parseDate(date).orElse(received);
+        // Repeated headers join to an invalid date, which means stale (RFC 9111, section 4.2.1).
+        return Optional.of(timeUntilExpires(generated, String.join(", ", expires)));
     }
 
     /** An invalid date, such as 0, means that the response has already expired. */

@@ -82,9 +82,7 @@ final class CacheStore implements BodyCopier.MemoryBudget {
         return entry != null && entry.uncacheable();
     }
 
-    /**
-     * Stores a response, replacing the same variant, unless the URI was invalidated after the response was requested.
-     */
+    /** Stores a response, replacing the same variant, unless the URI was invalidated since {@code requestedAt}. */
     void put(CacheKey key, CachedResponse response, long requestedAt) {
         entries.asMap().compute(key, (same, existing) -> {
             Entry entry = existing == null ? Entry.EMPTY : existing;
@@ -117,7 +115,7 @@ final class CacheStore implements BodyCopier.MemoryBudget {
         entries.put(key, new Entry(List.of(), Optional.of(now), false));
     }
 
-    /** Removes a cluster's entries from other purge revisions than {@code purged}; all of them if it is null. */
+    /** Removes a cluster's entries from other purge revisions than {@code purgeRevision}; all of them if it is null. */
     void purge(ClusterId cluster, @Nullable Revision purgeRevision) {
         entries.asMap()
                 .keySet()

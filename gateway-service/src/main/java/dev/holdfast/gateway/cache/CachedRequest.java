@@ -5,6 +5,7 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.cache.CacheStatus.ForwardReason;
 import dev.holdfast.gateway.cache.Freshness.Usability;
 import dev.holdfast.gateway.cache.RequestCoalescer.Fetch;
+import dev.holdfast.gateway.cache.RequestCoalescer.FetchKey;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.BodyCopier;
 import dev.holdfast.gateway.stage.ForwardingChain;
@@ -46,7 +47,10 @@ final class CachedRequest {
     private static final Set<Integer> FAILURE_STATUSES = Set.of(500, 502, 503, 504);
 
     private final ResponseCache cache;
-    private final ClientRequest incoming;
+    private final ServerWebExchange exchange;
+    private final RouteMatch match;
+    private final ForwardingChain next;
+    private final CacheControl control;
     private final CacheSettings settings;
     private final CacheKey key;
     private final HttpHeaders headers;
@@ -54,21 +58,27 @@ final class CachedRequest {
     private final long startedAt;
     private final AtomicReference<@Nullable ResponseSource> source = new AtomicReference<>();
 
-    /** The client's request, and the next forwarding stage. */
-    record ClientRequest(ServerWebExchange exchange, RouteMatch match, ForwardingChain next, CacheControl control) {}
-
     /** The source of the client's response. The first one to be selected wins. */
     private enum ResponseSource {
         NODE,
         CACHE
     }
 
-    CachedRequest(ResponseCache cache, ClientRequest incoming, CacheSettings settings) {
+    CachedRequest(
+            ResponseCache cache,
+            ServerWebExchange exchange,
+            RouteMatch match,
+            ForwardingChain next,
+            CacheControl control,
+            CacheSettings settings) {
         this.cache = cache;
-        this.incoming = incoming;
+        this.exchange = exchange;
+        this.match = match;
+        this.next = next;
+        this.control = control;
         this.settings = settings;
-        ServerHttpRequest request = incoming.exchange().getRequest();
-        this.key = cache.cacheKey(request, incoming.match());
+        ServerHttpRequest request = exchange.getRequest();
+        this.key = cache.cacheKey(request, match);
         this.headers = request.getHeaders();
         this.head = request.getMethod().equals(HttpMethod.HEAD);
         this.startedAt = now();
@@ -84,7 +94,7 @@ final class CachedRequest {
         if (cached != null && usability == Usability.FRESH) {
             return serveCached(cached);
         }
-        if (incoming.control().has("only-if-cached")) {
+        if (control.has("only-if-cached")) {
             return Mono.error(new ProblemException(
                     ProblemCode.GATEWAY_TIMEOUT,
                     "The request specifies only-if-cached, and the cache has no fresh response."));
@@ -92,8 +102,8 @@ final class CachedRequest {
         if (!canCoalesce(cached, usability)) {
             return fetch(cached, usability, null);
         }
-        Fetch ownFetch = cache.coalescer()
-                .newFetch(new RequestCoalescer.FetchKey(key, cache.store().varyValues(key, headers)), startedAt);
+        FetchKey fetchKey = new FetchKey(key, cache.store().varyValues(key, headers));
+        Fetch ownFetch = cache.coalescer().newFetch(fetchKey, startedAt);
         Fetch otherFetch = cache.coalescer().startOrJoin(ownFetch);
         return otherFetch == null ? fetch(cached, usability, ownFetch) : awaitFetch(otherFetch, cached, usability);
     }
@@ -109,7 +119,7 @@ final class CachedRequest {
         return !head
                 && getsFullResponse
                 && reusable
-                && incoming.control().directives().isEmpty()
+                && control.directives().isEmpty()
                 && !headers.containsHeader(HttpHeaders.AUTHORIZATION)
                 && !cache.store().isUncacheable(key);
     }
@@ -117,12 +127,12 @@ final class CachedRequest {
     private Usability usability(@Nullable CachedResponse cached) {
         return cached == null
                 ? Usability.MUST_REVALIDATE
-                : cached.freshness().usability(cached.age(now()), incoming.control(), settings.staleIfError());
+                : cached.freshness().usability(cached.age(now()), control, settings.staleIfError());
     }
 
     /** Returns how long a fetch may delay coalesced requests, or a client that could be served a stale response. */
     private Duration maxWait() {
-        return incoming.match().cluster().settings().retries().slowResponseTime();
+        return match.cluster().settings().retries().slowResponseTime();
     }
 
     private Mono<Void> awaitFetch(Fetch otherFetch, @Nullable CachedResponse cached, Usability usability) {
@@ -148,8 +158,7 @@ final class CachedRequest {
      */
     private Mono<Void> fetch(@Nullable CachedResponse cached, Usability usability, @Nullable Fetch ownFetch) {
         UpstreamResponse response = new UpstreamResponse(cached, usability, ownFetch);
-        Mono<Void> fetched = incoming.next()
-                .forward(new Subrequest(incoming.exchange(), upstreamRequest(cached), response), incoming.match())
+        Mono<Void> fetched = next.forward(new Subrequest(exchange, upstreamRequest(cached), response), match)
                 .doFinally(signal -> response.releaseWaiters(signal == SignalType.CANCEL));
         if (cached == null || usability == Usability.MUST_REVALIDATE) {
             return fetched;
@@ -162,9 +171,7 @@ final class CachedRequest {
         return withStaleFallback(fetched, cached);
     }
 
-    /**
-     * Serves the node's response, or the stale one on failure or timeout. A slow fetch continues, to update the cache.
-     */
+    /** Serves the node's response, or the stale one on failure or timeout. A slow fetch still updates the cache. */
     private Mono<Void> withStaleFallback(Mono<Void> fetched, CachedResponse cached) {
         CompletableFuture<@Nullable Void> inFlight = fetched.toFuture();
         Mono<Void> fromNode = Mono.fromFuture(inFlight, true)
@@ -193,8 +200,8 @@ final class CachedRequest {
         Duration remaining = remainingTtl(cached);
         String outcome = remaining.isPositive() ? "cached" : "stale";
         return write(cached, CacheStatus.formatHit(remaining))
-                .doFinally(signal ->
-                        cache.meters().recordRequest(incoming.match().cluster().id(), outcome, now() - startedAt));
+                .doFinally(
+                        signal -> cache.meters().recordRequest(match.cluster().id(), outcome, now() - startedAt));
     }
 
     private Duration remainingTtl(CachedResponse response) {
@@ -203,7 +210,6 @@ final class CachedRequest {
 
     /** Writes a cached response, or 304 if the client already has it. */
     private Mono<Void> write(CachedResponse cached, String status) {
-        ServerWebExchange exchange = incoming.exchange();
         ServerHttpResponse clientResponse = exchange.getResponse();
         HttpHeaders response = clientResponse.getHeaders();
         response.addAll(cached.headers());
@@ -225,7 +231,7 @@ final class CachedRequest {
 
     /** Builds the request for the node. If there is a cached response, it may outlive the client's request. */
     private ServerHttpRequest upstreamRequest(@Nullable CachedResponse cached) {
-        ServerHttpRequest request = incoming.exchange().getRequest();
+        ServerHttpRequest request = exchange.getRequest();
         if (cached == null) {
             return request;
         }
@@ -256,7 +262,7 @@ final class CachedRequest {
         private final long requestedAt = now();
 
         UpstreamResponse(@Nullable CachedResponse cached, Usability usability, @Nullable Fetch ownFetch) {
-            super(incoming.exchange().getResponse().bufferFactory());
+            super(exchange.getResponse().bufferFactory());
             this.cached = cached;
             this.usability = usability;
             this.ownFetch = ownFetch;
@@ -309,7 +315,7 @@ final class CachedRequest {
 
         /** Applies client-specific headers last, after the response's own headers have been set. */
         private void applyClientHeadersOnCommit() {
-            ServerHttpResponse clientResponse = incoming.exchange().getResponse();
+            ServerHttpResponse clientResponse = exchange.getResponse();
             clientResponse.beforeCommit(() -> Mono.fromRunnable(() -> applyClientHeaders(clientResponse.getHeaders())));
         }
 
@@ -341,7 +347,7 @@ final class CachedRequest {
                         : Mono.error(new DiscardedResponseException(status()));
             }
             applyClientHeadersOnCommit();
-            ServerHttpResponse clientResponse = incoming.exchange().getResponse();
+            ServerHttpResponse clientResponse = exchange.getResponse();
             clientResponse.setRawStatusCode(status());
             clientResponse.getHeaders().addAll(getHeaders());
             clientResponse.getHeaders().add(CacheStatus.HEADER, CacheStatus.formatForwarded(forwardReason(), caching));
@@ -369,9 +375,7 @@ final class CachedRequest {
                     headers, status, response, cache.clocks().wall().instant());
         }
 
-        /**
-         * Builds the cache entry, or returns empty if it is uncacheable. Its age comes from this response's headers.
-         */
+        /** Builds the cache entry, or returns empty if uncacheable. Its age comes from this response's headers. */
         private Optional<CachedResponse> toCachedResponse(HttpHeaders response, int status, byte[] body) {
             return freshness(response, status)
                     .map(freshness -> new CachedResponse(

@@ -20,10 +20,9 @@ final class CachedResponse {
     private final long generatedAt;
 
     /**
-     * Creates a cache entry.
-     *
      * @param varyValues the values of the request headers that the response depends on
-     * @param generatedAt when a node generated or revalidated the response, in nanoseconds on the gateway's monotonic clock
+     * @param generatedAt when a node generated or revalidated the response, in nanoseconds on the gateway's monotonic
+     *     clock
      */
     CachedResponse(
             int status,

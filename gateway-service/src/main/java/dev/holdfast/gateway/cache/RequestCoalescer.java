@@ -42,7 +42,8 @@ final class RequestCoalescer {
         /**
          * Releases the waiting requests. Only the first call has an effect.
          *
-         * @param lookUpAgain whether they should repeat the lookup, because a response was cached or the fetch was canceled
+         * @param lookUpAgain whether they should repeat the lookup, because a response was cached or the fetch was
+         *     canceled
          */
         void complete(boolean lookUpAgain) {
             inFlight.remove(key, this);

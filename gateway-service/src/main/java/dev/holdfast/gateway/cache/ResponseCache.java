@@ -8,6 +8,7 @@ import dev.holdfast.gateway.retry.RetryRules;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.ForwardingChain;
 import dev.holdfast.gateway.stage.ForwardingStage;
+import dev.holdfast.gateway.stage.StageClocks;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
@@ -15,18 +16,15 @@ import dev.holdfast.model.traffic.CacheSettings;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
 
 /**
  * Serves cacheable responses for clusters that enable caching. Storing adds no delay: a response is streamed to the
@@ -37,21 +35,14 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
     private final CacheStore store;
     private final RequestCoalescer coalescer;
     private final TrustedAddresses trustedProxies;
-    private final Clocks clocks;
+    private final StageClocks clocks;
     private final GatewayMeters meters;
     private volatile Map<ClusterId, Revision> purgeRevisions = Map.of();
-
-    /**
-     * The time sources of the cache.
-     *
-     * @param timer schedules the timeouts of waiting requests
-     */
-    public record Clocks(InstantSource wall, LongSupplier nano, Scheduler timer) {}
 
     public ResponseCache(
             CacheLimits limits,
             TrustedAddresses trustedProxies,
-            Clocks clocks,
+            StageClocks clocks,
             GatewayMeters meters,
             MeterRegistry registry) {
         this.trustedProxies = trustedProxies;
@@ -67,11 +58,8 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
 
     CacheKey cacheKey(ServerHttpRequest request, RouteMatch match) {
         ClusterId cluster = match.cluster().id();
-        return CacheKey.of(
-                cluster,
-                purgeRevisions.getOrDefault(cluster, Revision.NONE),
-                request,
-                ClientAddress.isFromTrustedProxy(request, trustedProxies));
+        boolean trusted = ClientAddress.isFromTrustedProxy(request, trustedProxies);
+        return CacheKey.of(cluster, purgeRevisions.getOrDefault(cluster, Revision.NONE), request, trusted);
     }
 
     /** Removes purged entries and the entries of deleted clusters. */
@@ -98,7 +86,7 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
         return coalescer;
     }
 
-    Clocks clocks() {
+    StageClocks clocks() {
         return clocks;
     }
 
@@ -121,8 +109,7 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
         if (!isCacheable(request) || CachePolicy.shouldBypass(request.getHeaders(), control)) {
             return next.forward(exchange, match);
         }
-        return new CachedRequest(this, new CachedRequest.ClientRequest(exchange, match, next, control), declared.get())
-                .respond();
+        return new CachedRequest(this, exchange, match, next, control, declared.get()).respond();
     }
 
     private static boolean isCacheable(ServerHttpRequest request) {

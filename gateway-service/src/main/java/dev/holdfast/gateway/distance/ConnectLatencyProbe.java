@@ -12,17 +12,12 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Measures the time to open a TCP connection, which is one round trip regardless of the application load on the node.
- */
+/** Measures the TCP connect time, which is one round trip regardless of the application load on the node. */
 public final class ConnectLatencyProbe implements Function<Endpoint, Optional<Duration>> {
 
     private static final Logger log = LoggerFactory.getLogger(ConnectLatencyProbe.class);
 
-    /**
-     * Longer than any round trip on Earth, and shorter than the 1 s retransmission timeout, which would be mistaken for
-     * latency.
-     */
+    /** Above any round trip on Earth, and below the 1 s retransmission timeout, which would look like latency. */
     private static final Duration TIMEOUT = Duration.ofMillis(900);
 
     private final LongSupplier nanoClock;

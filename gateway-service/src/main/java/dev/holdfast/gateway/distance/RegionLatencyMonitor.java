@@ -18,10 +18,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Measures the latency to each region by the TCP connect time to its nodes. Does nothing if all nodes are in one
- * region.
- */
+/** Measures the latency to each region by the TCP connect time to its nodes. Does nothing with only one region. */
 public final class RegionLatencyMonitor implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RegionLatencyMonitor.class);
@@ -38,9 +35,7 @@ public final class RegionLatencyMonitor implements AutoCloseable {
     /** Averages the loss over about one minute. */
     private static final double LOSS_SMOOTHING = 0.1;
 
-    /**
-     * Consecutive failures after which a region is unreachable. One lost packet is enough to fail a single measurement.
-     */
+    /** Consecutive failures that make a region unreachable. One lost packet can fail a single measurement. */
     private static final int UNREACHABLE_THRESHOLD = 3;
 
     private final RoutingTableHolder table;
@@ -82,8 +77,6 @@ public final class RegionLatencyMonitor implements AutoCloseable {
     }
 
     /**
-     * Creates the monitor.
-     *
      * @param connectTime measures the connect time to a node, or returns empty on failure; may block
      * @param executor runs the measurements, and is shut down on close
      */

@@ -1,5 +1,7 @@
 package dev.holdfast.gateway.ejection;
 
+import dev.holdfast.gateway.ejection.EjectionDecider.FailureStats;
+import dev.holdfast.gateway.ejection.FailureRateWindow.Counts;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;
@@ -135,7 +137,7 @@ final class ClusterOutlierDetector {
         int others = 0;
         int othersPercent = 0;
         // A busy node is evaluated on its last second, so that a persistent failure ejects it quickly.
-        FailureRateWindow.Counts lastSecond = state.lastSecondCounts(now);
+        Counts lastSecond = state.lastSecondCounts(now);
         boolean useLastSecond = lastSecond.requests() >= BUSY_NODE_REQUESTS;
         for (Target target : routed.serving()) {
             if (ejected.contains(target.id())) {
@@ -145,7 +147,7 @@ final class ClusterOutlierDetector {
                 othersPercent += failurePercent(target.id(), useLastSecond, now);
             }
         }
-        EjectionDecider.FailureStats stats = new EjectionDecider.FailureStats(
+        FailureStats stats = new FailureStats(
                 last,
                 state.consecutiveFailures,
                 state.consecutiveRefusals,
@@ -204,20 +206,20 @@ final class ClusterOutlierDetector {
         /**
          * Returns the failure rate to compare another node with.
          *
-         * @param useLastSecond whether the other node is evaluated on its last second; a cluster-wide failure shows first on
-         *     the busiest node
+         * @param useLastSecond whether the other node is evaluated on its last second; a cluster-wide failure shows
+         *     first on the busiest node
          */
         private int failurePercent(boolean useLastSecond, long now) {
             int windowPercent = windowCounts(now).failurePercent();
             return useLastSecond ? Math.max(lastSecondCounts(now).failurePercent(), windowPercent) : windowPercent;
         }
 
-        private FailureRateWindow.Counts lastSecondCounts(long now) {
+        private Counts lastSecondCounts(long now) {
             return window.lastSecondCounts()
                     .plusSuccesses(priorSuccesses.countAfter(now - FailureRateWindow.SHORT_WINDOW.toNanos()));
         }
 
-        private FailureRateWindow.Counts windowCounts(long now) {
+        private Counts windowCounts(long now) {
             return window.recentCounts()
                     .plusSuccesses(priorSuccesses.countAfter(now - FailureRateWindow.WINDOW.toNanos()));
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.ejection;
 
+import dev.holdfast.gateway.ejection.FailureRateWindow.Counts;
 import dev.holdfast.model.traffic.Ejection;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,9 +14,7 @@ final class EjectionDecider {
     /** The minimum for a half-open node. It is lower, so that a node that has not recovered affects few clients. */
     private static final int MIN_REQUESTS_HALF_OPEN = 3;
 
-    /**
-     * Two consecutive refused connections are not accidental: the node is down, and every request would need a retry.
-     */
+    /** Two consecutive refusals are not accidental: the node is down, and every request would need a retry. */
     private static final int REFUSED_CONNECTIONS = 2;
 
     private EjectionDecider() {}
@@ -34,7 +33,7 @@ final class EjectionDecider {
             FailureKind last,
             int consecutiveFailures,
             int consecutiveRefusals,
-            FailureRateWindow.Counts recent,
+            Counts recent,
             int othersPercent,
             boolean halfOpen) {}
 
@@ -78,9 +77,7 @@ final class EjectionDecider {
                 && stats.othersPercent() * 2 < threshold;
     }
 
-    /**
-     * Returns how many ejections still count. The count drops by one per base ejection time since the last one ended.
-     */
+    /** Returns how many ejections still count: one fewer per base ejection time since the last one ended. */
     static int decayedEjectionCount(Ejection settings, int ejections, Duration sinceLastEnd) {
         if (sinceLastEnd.isNegative()) {
             return ejections;

@@ -23,9 +23,7 @@ final class FailureRateWindow {
     /** Longer than a burst of errors. A persistent failure shows here long before it dominates the full window. */
     static final Duration SHORT_WINDOW = Duration.ofSeconds(1);
 
-    /**
-     * Any nonzero duration is slow to the breaker. The cluster defines slowness, and only slow calls report a duration.
-     */
+    /** Any nonzero duration is slow to the breaker, because only calls that exceed {@code slowAfter} report one. */
     private static final Duration SLOW_THRESHOLD = Duration.ofNanos(1);
 
     private static final long SLOW_CALL_NANOS = SLOW_THRESHOLD.toNanos() + 1;

@@ -11,10 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Performs outlier detection for all clusters. Thread-safe. Recording a success, by far the most common call, takes no
- * lock.
- */
+/** Detects outliers in all clusters. Thread-safe. Recording a success, by far the most common call, takes no lock. */
 public final class OutlierDetector {
 
     private final Map<ClusterId, ClusterOutlierDetector> clusters = new ConcurrentHashMap<>();
@@ -54,10 +51,7 @@ public final class OutlierDetector {
         return detectorFor(cluster.id()).recordFailure(cluster, node, kind, clock.instant(), nanoClock.getAsLong());
     }
 
-    /**
-     * Resets the state of nodes that have become healthy again, are serving again, were removed or changed their
-     * address.
-     */
+    /** Resets the state of nodes that are healthy or serving again, were removed, or changed their address. */
     public void onTableChanged(RoutingTable before, RoutingTable now) {
         clusters.forEach((id, detector) -> {
             RoutedCluster cluster = now.cluster(id);

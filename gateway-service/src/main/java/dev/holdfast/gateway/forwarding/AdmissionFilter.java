@@ -32,7 +32,7 @@ public final class AdmissionFilter implements GlobalFilter, Ordered {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         ForwardedRequest request = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
-        Limits limits = request.cluster().settings().limits();
+        Limits limits = request.settings().limits();
         return limits.limitsClusterConcurrency() ? filter(request, limits, chain) : chain.filter(exchange);
     }
 

@@ -11,9 +11,7 @@ final class AffinityKey {
 
     private AffinityKey() {}
 
-    /**
-     * Hashes the configured header or cookie, or else the client's address. The result is the same in every process.
-     */
+    /** Hashes the configured header or cookie, or else the client's address, identically in every process. */
     static long of(ServerHttpRequest request, Optional<HashKey> configured) {
         return configured
                 .flatMap(key -> extract(request, key))

@@ -7,6 +7,7 @@ import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.balancing.SelectedNode;
 import dev.holdfast.gateway.http.HopByHopHeaders;
 import dev.holdfast.gateway.http.RequestRejectedException;
+import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.transport.InterimResponses;
 import dev.holdfast.gateway.transport.NodeConnection;
 import dev.holdfast.gateway.transport.RefusedStreamDetector;
@@ -43,9 +44,9 @@ import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.server.HttpServerResponse;
 
 /**
- * One attempt of a request on one node. The response is held here until {@link #forwardResponse}. An abandoned attempt, whose
- * response may arrive at any time on another thread, therefore never modifies the client's exchange, and its connection
- * is closed regardless of which happens first.
+ * One attempt of a request on one node. The response is held here until {@link #forwardResponse}. An abandoned attempt,
+ * whose response may arrive at any time on another thread, therefore never modifies the client's exchange, and its
+ * connection is closed regardless of which happens first.
  */
 final class Attempt implements ResponseHandler.Listener {
 
@@ -83,12 +84,15 @@ final class Attempt implements ResponseHandler.Listener {
 
     /** Returns the node's scheme, host and port. */
     String origin() {
-        return (request.protocol() == NodeProtocol.HTTPS ? "https://" : "http://")
-                + node.target().address();
+        return (request.protocol() == NodeProtocol.HTTPS ? "https://" : "http://") + target().address();
     }
 
     SelectedNode node() {
         return node;
+    }
+
+    Target target() {
+        return node.target();
     }
 
     NodeStats nodeStats() {
@@ -169,7 +173,7 @@ final class Attempt implements ResponseHandler.Listener {
         return request.isUpgrade();
     }
 
-    /** After {@link #forwardResponse}, relays an upgraded connection until it closes. Completes immediately for other responses. */
+    /** After {@link #forwardResponse}, relays an upgraded connection until it closes. Otherwise completes at once. */
     Mono<Void> relayIfUpgraded() {
         Tunnel upgraded = tunnel;
         UpstreamResponse received = upstreamResponse;
@@ -195,9 +199,7 @@ final class Attempt implements ResponseHandler.Listener {
                 && node.cluster().isBehindGateways();
     }
 
-    /**
-     * Makes this attempt's response the client's response. Copies the headers, and leaves the body to the write filter.
-     */
+    /** Makes this the client's response. Copies the headers, and leaves the body to the write filter. */
     void forwardResponse() {
         UpstreamResponse received = upstreamResponse;
         if (received == null) {
@@ -213,26 +215,24 @@ final class Attempt implements ResponseHandler.Listener {
         }
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(status);
-        HopByHopHeaders hopByHopHeaders =
-                HopByHopHeaders.of(received.head().responseHeaders().getAll(HttpHeaderNames.CONNECTION));
-        for (Map.Entry<String, String> header : received.head().responseHeaders()) {
+        var headers = received.head().responseHeaders();
+        HopByHopHeaders hopByHop = HopByHopHeaders.of(headers.getAll(HttpHeaderNames.CONNECTION));
+        for (Map.Entry<String, String> header : headers) {
             // A 426 response must name the required protocol (RFC 9110, section 15.5.22).
-            if (!hopByHopHeaders.contains(header.getKey())
+            if (!hopByHop.contains(header.getKey())
                     || (status == HttpStatus.UPGRADE_REQUIRED
                             && HttpHeaderNames.UPGRADE.contentEqualsIgnoreCase(header.getKey()))) {
                 response.getHeaders().add(header.getKey(), header.getValue());
             }
         }
-        boolean chunked = received.head().responseHeaders().contains(HttpHeaderNames.TRANSFER_ENCODING);
+        boolean chunked = headers.contains(HttpHeaderNames.TRANSFER_ENCODING);
         if (rpc || (chunked && request.isDirect())) {
             ResponseTrailersHandler.forward(
                     received.head(), ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest()));
         }
     }
 
-    /**
-     * Returns whether this is a gRPC Trailers-Only response, in which a failed call sends its status in the headers.
-     */
+    /** Detects a gRPC Trailers-Only response, in which a failed call sends its status in the headers. */
     private static boolean isTrailersOnly(HttpClientResponse head) {
         return head.responseHeaders().contains("grpc-status");
     }

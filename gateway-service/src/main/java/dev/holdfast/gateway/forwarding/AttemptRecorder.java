@@ -66,12 +66,11 @@ public final class AttemptRecorder {
         attempt.nodeStats().recordLatency(waited, now);
         request.forwardingState().hedgeDelayEstimator().recordLatency(waited);
         if (isSlow(request, waited)) {
-            meters.recordAttemptFailure(
-                    request.cluster().id(), attempt.node().target().id(), SLOW);
+            meters.recordAttemptFailure(request.cluster().id(), attempt.target().id(), SLOW);
             recordForEjection(request, attempt, FailureKind.SLOW, SLOW);
         } else {
             outlierDetector.recordSuccess(
-                    request.cluster().id(), attempt.node().target().id());
+                    request.cluster().id(), attempt.target().id());
         }
     }
 
@@ -80,13 +79,12 @@ public final class AttemptRecorder {
         if (waited > attempt.nodeStats().latency(now)) {
             attempt.nodeStats().recordLatency(waited, now);
         }
-        meters.recordAttemptFailure(
-                request.cluster().id(), attempt.node().target().id(), ERROR);
+        meters.recordAttemptFailure(request.cluster().id(), attempt.target().id(), ERROR);
         recordForEjection(request, attempt, FailureKind.ERROR, statusKind(attempt));
     }
 
     private static boolean isSlow(ForwardedRequest request, long waited) {
-        Optional<Duration> slowAfter = request.cluster().settings().ejection().slowAfter();
+        Optional<Duration> slowAfter = request.settings().ejection().slowAfter();
         return slowAfter.isPresent() && waited > slowAfter.get().toNanos();
     }
 
@@ -96,20 +94,20 @@ public final class AttemptRecorder {
 
     private void recordForEjection(ForwardedRequest request, Attempt attempt, FailureKind failureKind, String kind) {
         attempt.nodeStats().recordFailure(new ObservedFailure(clock.instant(), kind));
-        NodeId node = attempt.node().target().id();
+        NodeId node = attempt.target().id();
         RoutedCluster current = table.get().cluster(request.cluster().id());
         if (current != null && outlierDetector.recordFailure(current, node, failureKind)) {
             meters.recordEjection(current.id(), node);
         }
     }
 
-    /** Records a failed attempt. A slow attempt is not a failure of a node that responded to other requests meanwhile. */
+    /** Records a failed attempt. Slowness is not a failure of a node that responded to other requests meanwhile. */
     void recordFailure(ForwardedRequest request, Attempt attempt, AttemptFailure failure) {
         boolean responsive = failure.isSlow() && attempt.nodeStats().hasRespondedSince(request.nodeWaitStart(attempt));
         recordFailure(request, attempt, failure, responsive, false);
     }
 
-    /** Records a reset or timeout within the response body. The request cannot be retried once its headers were forwarded. */
+    /** Records a reset or timeout within the response body, when a retry is no longer possible. */
     void recordBodyFailure(ForwardedRequest request, Attempt attempt, AttemptFailure failure) {
         recordFailure(request, attempt, failure);
         recordNotRetried(request);
@@ -124,51 +122,47 @@ public final class AttemptRecorder {
         recordFailure(request, attempt, AttemptFailure.TIMED_OUT, responsive, true);
     }
 
-    /** @param headersTimedOut false for a timeout within the body: an idle stream does not show that its node is slow */
+    /** @param headersTimedOut false for a timeout within the body: an idle stream does not imply a slow node */
     private void recordFailure(
             ForwardedRequest request,
             Attempt attempt,
             AttemptFailure failure,
             boolean responsive,
             boolean headersTimedOut) {
-        NodeStats nodeRecord = attempt.nodeStats();
-        meters.recordAttemptFailure(
-                request.cluster().id(), attempt.node().target().id(), failure.tag());
+        NodeStats stats = attempt.nodeStats();
+        meters.recordAttemptFailure(request.cluster().id(), attempt.target().id(), failure.tag());
         long now = nanoClock.getAsLong();
         if (failure == AttemptFailure.FAILURE_STATUS || failure == AttemptFailure.OVERSIZED_HEAD) {
-            nodeRecord.markResponded(now);
+            stats.markResponded(now);
         }
         if (!failure.isNodeFailure()) {
             return;
         }
         long waited = now - request.nodeWaitStart(attempt);
-        nodeRecord.recordResponse(waited, true);
+        stats.recordResponse(waited, true);
         if (responsive) {
-            nodeRecord.recordLatency(waited, now);
+            stats.recordLatency(waited, now);
             if (headersTimedOut || isSlow(request, waited)) {
                 recordForEjection(request, attempt, FailureKind.SLOW, SLOW);
             }
             return;
         }
         // Otherwise a node that fails immediately would appear to be the fastest.
-        nodeRecord.recordLatency(
+        stats.recordLatency(
                 Math.max(waited, request.retries().slowResponseTime().toNanos()), now);
         String kind = failure == AttemptFailure.FAILURE_STATUS ? statusKind(attempt) : failure.tag();
         if (failure == AttemptFailure.FAILURE_STATUS || failure == AttemptFailure.RESET) {
             request.deferFailure(new DeferredFailure(attempt, kind));
         } else {
-            recordForEjection(
-                    request,
-                    attempt,
-                    failure == AttemptFailure.REFUSED ? FailureKind.REFUSED : FailureKind.FAILED,
-                    kind);
+            FailureKind failureKind = failure == AttemptFailure.REFUSED ? FailureKind.REFUSED : FailureKind.FAILED;
+            recordForEjection(request, attempt, failureKind, kind);
         }
-        hints.reportFailure(attempt.node().target().id(), kind);
+        hints.reportFailure(attempt.target().id(), kind);
     }
 
     /**
-     * Records the resets and the 502, 503 and 504 responses of a request that no node served. The request may fail on every node, so they
-     * count only toward the failure rate, which is compared between nodes.
+     * Records the resets and the 502, 503 and 504 responses of a request that no node served. The request may fail on
+     * every node, so they count only toward the failure rate, which is compared between nodes.
      */
     void recordNotRetried(ForwardedRequest request) {
         request.takeDeferredFailures()

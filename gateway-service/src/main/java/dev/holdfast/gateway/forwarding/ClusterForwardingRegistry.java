@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
+import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.overload.AdmissionController;
 import dev.holdfast.gateway.retry.HedgeDelayEstimator;
 import dev.holdfast.gateway.retry.RetryBudget;
@@ -9,18 +10,15 @@ import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.model.id.ClusterId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 
 /** Holds the load balancer, retry budget, hedge delay and admission controller of each cluster. Thread-safe. */
 public final class ClusterForwardingRegistry {
 
     private final Map<ClusterId, ClusterForwardingState> clusters = new ConcurrentHashMap<>();
-    private final ClusterLoadBalancer.BalancerContext context;
-    private final LongSupplier nanoClock;
+    private final BalancerContext context;
 
-    public ClusterForwardingRegistry(ClusterLoadBalancer.BalancerContext context, LongSupplier nanoClock) {
+    public ClusterForwardingRegistry(BalancerContext context) {
         this.context = context;
-        this.nanoClock = nanoClock;
     }
 
     ClusterForwardingState of(ClusterId cluster) {
@@ -31,12 +29,11 @@ public final class ClusterForwardingRegistry {
     private ClusterForwardingState create(ClusterId cluster) {
         return new ClusterForwardingState(
                 new ClusterLoadBalancer(cluster, context),
-                new RetryBudget(nanoClock),
+                new RetryBudget(context.nanoClock()),
                 new HedgeDelayEstimator(),
-                new AdmissionController(cluster, nanoClock.getAsLong()));
+                new AdmissionController(cluster, context.nanoClock().getAsLong()));
     }
 
-    /** Returns the cluster's admission controller. */
     public AdmissionController admission(ClusterId cluster) {
         return of(cluster).admission();
     }

@@ -10,11 +10,14 @@ import dev.holdfast.gateway.http.SingleWriteResponse;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.stage.ForwardingChain;
 import dev.holdfast.gateway.stage.ForwardingStage;
 import dev.holdfast.gateway.stage.Subrequest;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.springframework.cloud.gateway.handler.FilteringWebHandler;
 import org.springframework.cloud.gateway.route.Route;
@@ -49,24 +52,23 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
     private final FilteringWebHandler filters;
     private final RoutingTableHolder table;
     private final ClusterForwardingRegistry registry;
-    private final ForwardedRequest.Context context;
+    private final DataPlaneLimits limits;
+    private final LongSupplier nanoClock;
     private final ForwardingChain pipeline;
 
-    /**
-     * Creates the filter.
-     *
-     * @param stages what requests pass through before they reach a node, in order
-     */
+    /** @param stages what requests pass through before they reach a node, in order */
     public ClusterWebFilter(
             FilteringWebHandler filters,
             RoutingTableHolder table,
             ClusterForwardingRegistry registry,
-            ForwardedRequest.Context context,
+            DataPlaneLimits limits,
+            LongSupplier nanoClock,
             List<ForwardingStage> stages) {
         this.filters = filters;
         this.table = table;
         this.registry = registry;
-        this.context = context;
+        this.limits = limits;
+        this.nanoClock = nanoClock;
         this.pipeline = stages.reversed().stream()
                 .reduce(this::forwardToNodes, (next, stage) -> stage.prependTo(next), (one, other) -> other);
     }
@@ -80,14 +82,13 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         ServerHttpRequest request = exchange.getRequest();
-        String host = request.getHeaders().getFirst(HttpHeaders.HOST);
+        String host = Objects.requireNonNullElse(request.getHeaders().getFirst(HttpHeaders.HOST), "");
         RoutingTable routes = table.get();
-        RouteMatch match =
-                routes.match(host == null ? "" : host, request.getURI().getRawPath());
+        RouteMatch match = routes.match(host, request.getURI().getRawPath());
         if (match == null) {
             return chain.filter(exchange);
         }
-        if (hasAmbiguousRoute(request, routes, host == null ? "" : host, match)) {
+        if (hasAmbiguousRoute(request, routes, host, match)) {
             return Mono.error(
                     new ProblemException(
                             ProblemCode.MALFORMED_REQUEST,
@@ -96,7 +97,7 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
         return pipeline.forward(exchange, match);
     }
 
-    /** With normalization off, a node may or may not resolve dot segments, so both readings must have the same route. */
+    /** Without normalization, a node may or may not resolve dot segments, so both forms must match the same route. */
     private static boolean hasAmbiguousRoute(
             ServerHttpRequest request, RoutingTable routes, String host, RouteMatch match) {
         String forwarded = request.getHeaders().getFirst(RequestTarget.HEADER);
@@ -114,7 +115,7 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
     private Mono<Void> forwardToNodes(ServerWebExchange original, RouteMatch match) {
         ServerWebExchange exchange = canCombineWrites(original) ? withCombinedWrites(original) : original;
         ForwardedRequest forwarded = new ForwardedRequest(
-                exchange, match, registry.of(match.cluster().id()), context);
+                exchange, match, registry.of(match.cluster().id()), limits, nanoClock);
         exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, route);
         exchange.getAttributes().put(REQUEST, forwarded);
         return filters.handle(exchange);

@@ -52,7 +52,7 @@ public final class ExplainHeadersFilter implements GlobalFilter, Ordered {
         if (attempt == null || exchange.getResponse().isCommitted()) {
             return;
         }
-        Target node = attempt.node().target();
+        Target node = attempt.target();
         String attempts = String.valueOf(request.attemptedNodes().targets().size());
         String reason = String.join(", ", routingReasons(request, attempt));
         request.modifyClientHeaders(headers -> {

@@ -4,6 +4,7 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.balancing.AttemptedNodes;
 import dev.holdfast.gateway.balancing.NodeRequest;
 import dev.holdfast.gateway.client.ClientAddress;
+import dev.holdfast.gateway.forwarding.AttemptRecorder.DeferredFailure;
 import dev.holdfast.gateway.http.GrpcTimeout;
 import dev.holdfast.gateway.http.RequestBody;
 import dev.holdfast.gateway.retry.AttemptFailure;
@@ -16,10 +17,12 @@ import dev.holdfast.gateway.transport.NodeConnection;
 import dev.holdfast.gateway.transport.ReadTimeout;
 import dev.holdfast.gateway.transport.ReadTimeoutConnection;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.RegionPolicy;
+import dev.holdfast.model.traffic.RegionPreference;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.model.traffic.Route;
 import io.netty.channel.Channel;
@@ -86,7 +89,7 @@ public final class ForwardedRequest {
     private final Duration grpcTimeout;
 
     /** Failures that the request itself may have caused, and that have not been recorded for ejection yet. */
-    private List<AttemptRecorder.DeferredFailure> deferredFailures = List.of();
+    private List<DeferredFailure> deferredFailures = List.of();
 
     private volatile AttemptedNodes attemptedNodes = AttemptedNodes.NONE;
     private volatile @Nullable Attempt currentAttempt;
@@ -94,17 +97,18 @@ public final class ForwardedRequest {
     private volatile boolean rejected;
     private volatile boolean hedged;
 
-    /** The limits and the clock that apply to all requests. */
-    public record Context(DataPlaneLimits limits, LongSupplier nanoClock) {}
-
     ForwardedRequest(
-            ServerWebExchange exchange, RouteMatch match, ClusterForwardingState forwardingState, Context context) {
+            ServerWebExchange exchange,
+            RouteMatch match,
+            ClusterForwardingState forwardingState,
+            DataPlaneLimits limits,
+            LongSupplier nanoClock) {
         this.exchange = exchange;
         this.subrequest = Subrequest.of(exchange);
         this.match = match;
         this.forwardingState = forwardingState;
-        this.limits = context.limits();
-        this.nanoClock = context.nanoClock();
+        this.limits = limits;
+        this.nanoClock = nanoClock;
         this.startedAt = nanoClock.getAsLong();
         ServerHttpRequest request = exchange.getRequest();
         HttpHeaders headers = request.getHeaders();
@@ -152,7 +156,7 @@ public final class ForwardedRequest {
     /** Keeps the later requests of a connection-authenticated client on the node that served this one. */
     void bindPrivateConnection(Attempt served) {
         if (privateConnections != null) {
-            privateConnections.bind(cluster().id(), served.node().target().id());
+            privateConnections.bind(cluster().id(), served.target().id());
         }
     }
 
@@ -169,14 +173,14 @@ public final class ForwardedRequest {
         return subrequest == null || subrequest.isAwaited();
     }
 
-    synchronized void deferFailure(AttemptRecorder.DeferredFailure failure) {
+    synchronized void deferFailure(DeferredFailure failure) {
         deferredFailures =
                 Stream.concat(deferredFailures.stream(), Stream.of(failure)).toList();
     }
 
     /** Removes and returns the failures given to {@link #deferFailure}. */
-    synchronized List<AttemptRecorder.DeferredFailure> takeDeferredFailures() {
-        List<AttemptRecorder.DeferredFailure> taken = deferredFailures;
+    synchronized List<DeferredFailure> takeDeferredFailures() {
+        List<DeferredFailure> taken = deferredFailures;
         deferredFailures = List.of();
         return taken;
     }
@@ -184,11 +188,8 @@ public final class ForwardedRequest {
     /** Returns the maximum body size in bytes. */
     private long maxBodyBytes(HttpMethod method) {
         DataSize gatewayLimit = limits.body();
-        long max = cluster()
-                .settings()
-                .limits()
-                .bodySize()
-                .orElse(gatewayLimit == null ? Long.MAX_VALUE : gatewayLimit.toBytes());
+        long max =
+                settings().limits().bodySize().orElse(gatewayLimit == null ? Long.MAX_VALUE : gatewayLimit.toBytes());
         return BUFFERED_METHODS.contains(method)
                 ? Math.min(max, limits.maxBufferedBody().toBytes())
                 : max;
@@ -203,9 +204,13 @@ public final class ForwardedRequest {
         return match.cluster();
     }
 
+    ClusterSettings settings() {
+        return cluster().settings();
+    }
+
     /** Returns the protocol of the cluster's nodes. */
     NodeProtocol protocol() {
-        return cluster().settings().protocol();
+        return settings().protocol();
     }
 
     /** Returns the matched route, as it was when the request arrived. */
@@ -218,7 +223,7 @@ public final class ForwardedRequest {
     }
 
     Retries retries() {
-        return cluster().settings().retries();
+        return settings().retries();
     }
 
     long startedAt() {
@@ -275,16 +280,10 @@ public final class ForwardedRequest {
 
     /** Returns the consistent hashing key, or 0 if the cluster uses another policy. */
     private long affinityKey() {
-        Balancing balancing = cluster().settings().balancing();
+        Balancing balancing = settings().balancing();
         return balancing.policy() == BalancingPolicy.CONSISTENT_HASH
                 ? AffinityKey.of(exchange.getRequest(), balancing.hashKey())
                 : 0;
-    }
-
-    /** Returns the token from the sticky cookie, or null if sticky sessions are off or the client has none yet. */
-    @Nullable
-    String sessionToken() {
-        return SessionCookie.readToken(this);
     }
 
     /** Returns the criteria for selecting the next node. */
@@ -292,19 +291,16 @@ public final class ForwardedRequest {
         NodeId bound = privateConnections == null
                 ? null
                 : privateConnections.boundNode(cluster().id());
+        String session = SessionCookie.readToken(this);
         return new NodeRequest(
-                affinityKey(), attemptedNodes, route().nodes(), sessionToken(), isRetryable(), clientAddress(), bound);
+                affinityKey(), attemptedNodes, route().nodes(), session, isRetryable(), clientAddress(), bound);
     }
 
     /** Returns the client's address, or null if region selection does not depend on it. */
     private @Nullable InetAddress clientAddress() {
-        return cluster()
-                .settings()
-                .balancing()
-                .regions()
-                .filter(regions -> regions.policy() == RegionPolicy.GEOGRAPHIC)
-                .map(regions -> ClientAddress.of(exchange.getRequest()))
-                .orElse(null);
+        Optional<RegionPreference> regions = settings().balancing().regions();
+        boolean geographic = regions.isPresent() && regions.get().policy() == RegionPolicy.GEOGRAPHIC;
+        return geographic ? ClientAddress.of(exchange.getRequest()) : null;
     }
 
     AttemptedNodes attemptedNodes() {
@@ -321,7 +317,7 @@ public final class ForwardedRequest {
         if (!responded) {
             currentAttempt = attempt;
         }
-        attemptedNodes = attemptedNodes.with(attempt.node().target());
+        attemptedNodes = attemptedNodes.with(attempt.target());
     }
 
     /** Selects the attempt whose response the client receives. */
@@ -356,16 +352,10 @@ public final class ForwardedRequest {
         return canRetry(failure) && !isOnSessionNode();
     }
 
-    /**
-     * Returns whether the current node holds the client's session and is still available. A slow response is better
-     * than a lost session.
-     */
+    /** Returns whether the current node holds the session and is available. Losing a session is worse than waiting. */
     private boolean isOnSessionNode() {
         Attempt attempt = currentAttempt;
-        return attempt != null
-                && forwardingState
-                        .balancer()
-                        .isPinnedTo(nodeRequest(), attempt.node().target());
+        return attempt != null && forwardingState.balancer().isPinnedTo(nodeRequest(), attempt.target());
     }
 
     /** Returns whether the request can be sent again after any failure, without losing or duplicating an effect. */
@@ -383,7 +373,6 @@ public final class ForwardedRequest {
         return safe && !hasBody && retries().hedge() && maxAttempts() > 1 && isAwaited();
     }
 
-    /** Records that a hedged attempt has started. */
     void markHedged() {
         hedged = true;
     }
@@ -399,7 +388,7 @@ public final class ForwardedRequest {
 
     /** Applies the cluster's stream idle timeout, if any, to the connection that carries the response. */
     Connection withReadTimeout(NodeConnection connection) {
-        Optional<Duration> timeout = cluster().settings().limits().streamIdleTimeout();
+        Optional<Duration> timeout = settings().limits().streamIdleTimeout();
         return timeout.isEmpty()
                 ? connection
                 : new ReadTimeoutConnection(connection, new ReadTimeout(timeout.get(), this::schedule, nanoClock));

@@ -7,6 +7,7 @@ import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.SelectedNode;
 import dev.holdfast.gateway.http.RequestRejectedException;
+import dev.holdfast.gateway.http.RequestRejectedException.Reason;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
@@ -211,7 +212,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
                 || !request.forwardingState().budget().tryAcquire(request.retries())) {
             return false;
         }
-        log.debug("{} closed a pooled connection", attempt.node().target(), error);
+        log.debug("{} closed a pooled connection", attempt.target(), error);
         meters.recordRetry(request.cluster().id(), AttemptFailure.STALE.tag());
         return true;
     }
@@ -223,9 +224,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
                 && request.protocol() != NodeProtocol.H2C;
     }
 
-    /**
-     * Detects that the pool acquired a closed connection twice in a row. Connect errors are subclasses of this type.
-     */
+    /** Detects that the pool acquired a closed connection twice in a row. Connect errors are subclasses. */
     private static boolean isClosedInPool(Throwable error) {
         return error.getClass().equals(IOException.class);
     }
@@ -243,7 +242,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
             ForwardedRequest request, Attempt attempt, Throwable error) {
         ProblemException clientError = request.clientError();
         if (clientError == null) {
-            log.debug("Attempt on {} failed", attempt.node().target(), error);
+            log.debug("Attempt on {} failed", attempt.target(), error);
             return Mono.just(Optional.of(classify(request, attempt, error)));
         }
         attempt.abandon();
@@ -315,8 +314,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
 
     private static ProblemException noNodeProblem(ForwardedRequest request) {
         if (request.forwardingState().balancer().wasAtCapacity(request.nodeRequest())) {
-            return RequestRejectedException.overloaded(
-                    request.cluster().id(), RequestRejectedException.Reason.NODE_LIMIT);
+            return RequestRejectedException.overloaded(request.cluster().id(), Reason.NODE_LIMIT);
         }
         Map<String, String> labels = request.route().nodes();
         return new ProblemException(

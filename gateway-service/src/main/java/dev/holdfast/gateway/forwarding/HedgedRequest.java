@@ -16,9 +16,9 @@ import reactor.core.publisher.MonoSink;
  * Runs the concurrent attempts of one safe request, and selects the result.
  *
  * <p>Another attempt starts only when the node of the newest one has failed a {@linkplain NodeProbes probe}. Earlier
- * attempts keep running. The first response below 400 wins. An error response may be caused by the duplicate itself, for
- * example a consumed one-time token, so it is held until the other attempts end, at most for the time that health checks
- * need to detect a failure. Thread-safe; callbacks are never invoked under the lock.
+ * attempts keep running. The first response below 400 wins. An error response may be caused by the duplicate itself,
+ * for example a consumed one-time token, so it is held until the other attempts end, at most for the time that health
+ * checks need to detect a failure. Thread-safe; callbacks are never invoked under the lock.
  */
 final class HedgedRequest {
 
@@ -142,8 +142,7 @@ final class HedgedRequest {
                 if (holding) {
                     held = result;
                     timer.update(request.schedule(
-                            () -> finish(result),
-                            request.cluster().settings().check().maxDetectionTime()));
+                            () -> finish(result), request.settings().check().maxDetectionTime()));
                 }
             }
             done |= winner != null;

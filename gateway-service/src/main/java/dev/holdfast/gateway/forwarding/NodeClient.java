@@ -22,7 +22,7 @@ import reactor.netty.http.client.HttpClientRequest;
 /** Sends attempts to nodes, using the cluster's protocol. */
 public final class NodeClient {
 
-    /** The body is sent anyway after this time, because some servers ignore {@code Expect} (RFC 9110, section 10.1.1). */
+    /** The body is sent after this time, because some servers ignore {@code Expect} (RFC 9110, section 10.1.1). */
     private static final Duration CONTINUE_TIMEOUT = Duration.ofSeconds(1);
 
     private final ProtocolClients clients;
@@ -35,13 +35,9 @@ public final class NodeClient {
 
     /** Sends the attempt. Completes when the response headers have arrived. */
     Mono<Void> send(ForwardedRequest request, Attempt attempt) {
-        Clients clusterClients = clients.of(request.cluster().settings());
-        return send(
-                request,
-                attempt,
-                selectClient(
-                        request,
-                        request.isRetryable() ? clusterClients.forRetryable() : clusterClients.forNonRetryable()));
+        Clients available = clients.of(request.settings());
+        HttpClient shared = request.isRetryable() ? available.forRetryable() : available.forNonRetryable();
+        return send(request, attempt, selectClient(request, shared));
     }
 
     /** Resends the attempt on a new connection or, for HTTP/2, on a recently used one. */
@@ -50,18 +46,16 @@ public final class NodeClient {
         return send(
                 request,
                 attempt,
-                selectClient(request, clients.of(request.cluster().settings()).unpooled()));
+                selectClient(request, clients.of(request.settings()).unpooled()));
     }
 
     /** Returns {@code shared} unless the request needs a connection of its own. */
     private HttpClient selectClient(ForwardedRequest request, HttpClient shared) {
         if (request.isUpgrade()) {
-            return clients.forUpgrades(request.cluster().settings());
+            return clients.forUpgrades(request.settings());
         }
         PrivateConnections privateConnections = request.privateConnections();
-        return privateConnections == null
-                ? shared
-                : clients.forPrivate(request.cluster().settings(), privateConnections);
+        return privateConnections == null ? shared : clients.forPrivate(request.settings(), privateConnections);
     }
 
     private Mono<Void> send(ForwardedRequest request, Attempt attempt, HttpClient client) {

@@ -15,9 +15,9 @@ import reactor.core.publisher.Mono;
 /**
  * Distinguishes a slow request from an unresponsive node by sending the node a second, trivial request.
  *
- * <p>The probe is {@code OPTIONS} on the path of the cluster's health check. Any response counts, whatever its status. A
- * refused or reset connection also shows that the host is running; the node may be finishing requests before it stops.
- * Concurrent callers share one probe per node. Thread-safe.
+ * <p>The probe is {@code OPTIONS} on the path of the cluster's health check. Any response counts, whatever its status.
+ * A refused or reset connection also shows that the host is running; the node may be finishing requests before it
+ * stops. Concurrent callers share one probe per node. Thread-safe.
  */
 public final class NodeProbes {
 
@@ -58,12 +58,12 @@ public final class NodeProbes {
 
     private Mono<Boolean> send(ForwardedRequest request, Attempt attempt) {
         NodeStats node = attempt.nodeStats();
-        return clients.of(request.cluster().settings())
+        return clients.of(request.settings())
                 // The pool may be exhausted by the requests that are waiting.
                 .unpooled()
                 .headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
                 .options()
-                .uri(attempt.origin() + request.cluster().settings().check().path())
+                .uri(attempt.origin() + request.settings().check().path())
                 .response()
                 .doOnNext(response -> node.markResponded(nanoClock.getAsLong()))
                 .thenReturn(true)
@@ -75,7 +75,7 @@ public final class NodeProbes {
     /** Grows with the cluster's usual latency, up to the timeout of its health check. */
     private static Duration timeout(ForwardedRequest request) {
         Duration scaled = request.hedgeDelay().multipliedBy(ROUND_TRIPS);
-        Duration check = request.cluster().settings().check().timeout();
+        Duration check = request.settings().check().timeout();
         return Collections.max(List.of(MIN_TIMEOUT, Collections.min(List.of(scaled, check))));
     }
 

@@ -41,18 +41,13 @@ public final class PrivateConnections {
 
     /** Returns whether the response to this request may depend on the identity of the client's connection. */
     public static boolean areNeededBy(ServerHttpRequest request) {
-        return of(request) != null;
-    }
-
-    /** Returns null if the client's connection has not used connection-based authentication. */
-    static @Nullable PrivateConnections of(ServerHttpRequest request) {
         AtomicReference<@Nullable PrivateConnections> found = new AtomicReference<>();
         HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
         received.withConnection(client -> found.set(of(client.channel(), request.getHeaders())));
-        return found.get();
+        return found.get() != null;
     }
 
-    /** Like {@link #of(ServerHttpRequest)}, for a caller that knows the request's channel. */
+    /** Returns null if the client's connection has not used connection-based authentication. */
     static @Nullable PrivateConnections of(Channel channel, HttpHeaders headers) {
         Channel connection = channel instanceof Http2StreamChannel ? channel.parent() : channel;
         PrivateConnections existing = connection.attr(ATTRIBUTE).get();

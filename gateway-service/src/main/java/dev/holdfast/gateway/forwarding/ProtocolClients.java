@@ -40,11 +40,7 @@ public final class ProtocolClients {
         }
     }
 
-    /**
-     * Creates the clients.
-     *
-     * @param handshakeTimeout timeout of the TLS handshake with a node
-     */
+    /** @param handshakeTimeout timeout of the TLS handshake with a node */
     public ProtocolClients(ConnectionPool pool, Duration handshakeTimeout) {
         this.pool = pool;
         this.http1 = new Clients(pool.retryableClient(), pool.forNonRetryable(), pool.unpooledClient());

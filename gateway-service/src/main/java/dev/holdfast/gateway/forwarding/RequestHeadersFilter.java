@@ -8,6 +8,8 @@ import dev.holdfast.gateway.http.RequestRules;
 import dev.holdfast.model.traffic.NodeProtocol;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.http.HttpHeaders;
@@ -36,12 +38,9 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
     private static final String FORWARDED = "Forwarded";
 
     /** Headers that the gateway generates for every request. */
-    private static final Set<String> GENERATED = Set.of(
-            FOR.toLowerCase(Locale.ROOT),
-            PROTO.toLowerCase(Locale.ROOT),
-            HOST.toLowerCase(Locale.ROOT),
-            PORT.toLowerCase(Locale.ROOT),
-            FORWARDED.toLowerCase(Locale.ROOT));
+    private static final Set<String> GENERATED = Stream.of(FOR, PROTO, HOST, PORT, FORWARDED)
+            .map(name -> name.toLowerCase(Locale.ROOT))
+            .collect(Collectors.toUnmodifiableSet());
 
     private final TrustedAddresses trusted;
 
@@ -54,10 +53,10 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
         ServerHttpRequest request = exchange.getRequest();
         HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
         boolean fromTrustedProxy = ClientAddress.isFromTrustedProxy(request, trusted);
-        HopByHopHeaders hopByHopHeaders = HopByHopHeaders.of(headers.getOrEmpty(HttpHeaders.CONNECTION));
+        HopByHopHeaders hopByHop = HopByHopHeaders.of(headers.getOrEmpty(HttpHeaders.CONNECTION));
         HttpHeaders upstream = new HttpHeaders();
         headers.forEach((name, values) -> {
-            if (!hopByHopHeaders.contains(name) && !isDropped(name, fromTrustedProxy)) {
+            if (!hopByHop.contains(name) && !isDropped(name, fromTrustedProxy)) {
                 upstream.addAll(name, values);
             }
         });
@@ -95,9 +94,7 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
         }
     }
 
-    /**
-     * The original request as reported by a trusted proxy. Missing or untrusted values default to the received request.
-     */
+    /** The original request as reported by a trusted proxy. Missing or untrusted values default to those received. */
     private record ProxyHeaders(HttpHeaders headers, boolean fromTrustedProxy) {
 
         private @Nullable String trustedValue(String name) {

@@ -15,10 +15,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
 import reactor.netty.http.client.PrematureCloseException;
 
-/**
- * Records the end of a request, including its response body and for any outcome, and removes it from the in-flight
- * count.
- */
+/** Records the end of a request and its response body, for any outcome, and removes it from the in-flight count. */
 public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
 
     /** The outcome tag of a request that was rejected by a limit. */
@@ -80,7 +77,7 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         }
         long nanos = nanoClock.getAsLong() - request.startedAt();
         if (last != null && request.hasResponse()) {
-            meters.recordRequest(request.cluster().id(), last.node().target().id(), outcomeTag(request, signal), nanos);
+            meters.recordRequest(request.cluster().id(), last.target().id(), outcomeTag(last, signal), nanos);
         } else {
             meters.recordRequest(request.cluster().id(), outcomeWithoutResponse(request, signal), nanos);
         }
@@ -93,18 +90,14 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         return request.isRejected() ? REJECTED : "no-response";
     }
 
-    private static String outcomeTag(ForwardedRequest request, SignalType signal) {
+    private static String outcomeTag(Attempt attempt, SignalType signal) {
         if (signal == SignalType.CANCEL) {
             return "cancelled";
         }
         if (signal == SignalType.ON_ERROR) {
             return "broken";
         }
-        Attempt attempt = request.currentAttempt();
-        HttpStatus.Series series = attempt == null
-                ? null
-                : HttpStatus.Series.resolve(attempt.status().value());
-        return switch (series) {
+        return switch (HttpStatus.Series.resolve(attempt.status().value())) {
             case null -> "other";
             case INFORMATIONAL -> "1xx";
             case SUCCESSFUL -> "2xx";

@@ -33,9 +33,8 @@ final class SessionCookie {
         if (settings == null) {
             return;
         }
-        String token = SessionToken.of(
-                request.cluster().id(), settings.scope(), attempt.node().target());
-        if (token.equals(request.sessionToken())) {
+        String token = SessionToken.of(request.cluster().id(), settings.scope(), attempt.target());
+        if (token.equals(readToken(request))) {
             return;
         }
         ResponseCookie cookie = ResponseCookie.from(cookieName(settings, request), token)
@@ -49,7 +48,7 @@ final class SessionCookie {
     }
 
     private static @Nullable StickyCookie cookieSettings(ForwardedRequest request) {
-        return request.cluster().settings().balancing().stickyCookie().orElse(null);
+        return request.settings().balancing().stickyCookie().orElse(null);
     }
 
     /** Routes with different node selectors use different cookies, so that they do not overwrite each other's node. */

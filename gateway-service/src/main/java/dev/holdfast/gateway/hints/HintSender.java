@@ -26,9 +26,7 @@ public final class HintSender implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(HintSender.class);
 
-    /**
-     * Beyond this many in-flight calls, the observers are slow, and more calls would not make them check any sooner.
-     */
+    /** Beyond this, the observers are slow, and more calls would not make them check any sooner. */
     private static final int MAX_IN_FLIGHT = 64;
 
     private final HintSettings settings;

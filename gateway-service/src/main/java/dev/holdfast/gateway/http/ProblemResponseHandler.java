@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -46,18 +45,14 @@ public final class ProblemResponseHandler implements WebExceptionHandler, Ordere
 
     @Override
     public Mono<Void> handle(ServerWebExchange exchange, Throwable error) {
-        ServerHttpResponse response = exchange.getResponse();
-        if (response.isCommitted()) {
+        ServerHttpRequest request = exchange.getRequest();
+        if (exchange.getResponse().isCommitted()) {
             log.debug("Response failed after its headers were sent", error);
-            return closeConnection(exchange.getRequest());
+            return closeConnection(request);
         }
         ProblemException problem = toProblem(error);
         if (problem.code() == ProblemCode.INTERNAL_ERROR) {
-            log.error(
-                    "{} {} failed",
-                    exchange.getRequest().getMethod(),
-                    exchange.getRequest().getPath(),
-                    error);
+            log.error("{} {} failed", request.getMethod(), request.getPath(), error);
         }
         return write(exchange, problem);
     }
@@ -87,19 +82,15 @@ public final class ProblemResponseHandler implements WebExceptionHandler, Ordere
                         ProblemCode.GATEWAY_TIMEOUT, "The node timed out before it sent the response body.");
             case AbortedException aborted ->
                 new ProblemException(ProblemCode.MALFORMED_REQUEST, "The request was aborted.");
-            case ResponseStatusException statusError -> statusProblem(statusError.getStatusCode());
+            case ResponseStatusException e
+            when e.getStatusCode().value() == ProblemCode.NO_ROUTE.status() ->
+                new ProblemException(ProblemCode.NO_ROUTE, "No cluster has a route for this host and path.");
+            case ResponseStatusException e
+            when e.getStatusCode().is4xxClientError() ->
+                new ProblemException(
+                        ProblemCode.MALFORMED_REQUEST, "The request is malformed and cannot be forwarded.");
             default -> new ProblemException(ProblemCode.INTERNAL_ERROR, "An internal error occurred in the gateway.");
         };
-    }
-
-    private static ProblemException statusProblem(HttpStatusCode status) {
-        if (status.value() == ProblemCode.NO_ROUTE.status()) {
-            return new ProblemException(ProblemCode.NO_ROUTE, "No cluster has a route for this host and path.");
-        }
-        return status.is4xxClientError()
-                ? new ProblemException(
-                        ProblemCode.MALFORMED_REQUEST, "The request is malformed and cannot be forwarded.")
-                : new ProblemException(ProblemCode.INTERNAL_ERROR, "An internal error occurred in the gateway.");
     }
 
     private Mono<Void> write(ServerWebExchange exchange, ProblemException problem) {

@@ -4,15 +4,16 @@ import java.net.URI;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
 /**
- * Keeps two forms of a request target: a valid, normalized URI for Spring and for routing, and the form that nodes receive.
+ * Keeps two forms of a request target: a valid, normalized URI for Spring and for routing, and the form that nodes
+ * receive.
  *
- * <p>Browsers send characters that a URI may not contain, such as {@code |} or a stray {@code %}. The query is forwarded as
- * received, and so is the path if normalization is off. Control characters, {@code #} and non-ASCII bytes are always
- * percent-encoded.
+ * <p>Browsers send characters that a URI may not contain, such as {@code |} or a stray {@code %}. The query is
+ * forwarded as received, and so is the path if normalization is off. Control characters, {@code #} and non-ASCII bytes
+ * are always percent-encoded.
  */
 public final class RequestTarget {
 
-    /** Internal header that holds the forwarded form if it differs. It is never accepted from a client or sent to a node. */
+    /** Internal header with the forwarded form if it differs. Never accepted from a client or sent to a node. */
     public static final String HEADER = "x-holdfast-target";
 
     private static final String NOT_IN_URIS = "\"<>\\^`{|}#";

@@ -67,8 +67,6 @@ public final class MirrorStage implements ForwardingStage {
     private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
 
     /**
-     * Creates the stage.
-     *
      * @param percentile supplies random numbers from 0 to 99
      * @param scheduler on which mirrored requests start
      */
@@ -98,12 +96,14 @@ public final class MirrorStage implements ForwardingStage {
             sender.send(new byte[0]);
             return next.forward(exchange, match);
         }
-        BodyCopier body = new BodyCopier(BODY_BUDGET, sender::send, sender::countDropped);
-        return next.forward(
-                exchange.mutate()
-                        .request(new BodyCopyingRequest(exchange.getRequest(), body))
-                        .build(),
-                match);
+        BodyCopier copier = new BodyCopier(BODY_BUDGET, sender::send, sender::countDropped);
+        ServerHttpRequest copying = new ServerHttpRequestDecorator(exchange.getRequest()) {
+            @Override
+            public Flux<DataBuffer> getBody() {
+                return copier.tee(super.getBody());
+            }
+        };
+        return next.forward(exchange.mutate().request(copying).build(), match);
     }
 
     /** Sends the copy of one request to the mirror cluster. */
@@ -159,22 +159,6 @@ public final class MirrorStage implements ForwardingStage {
                     .tag("outcome", outcome)
                     .register(meters)
                     .increment();
-        }
-    }
-
-    /** A client's request whose body is copied while it is streamed to a node. */
-    private static final class BodyCopyingRequest extends ServerHttpRequestDecorator {
-
-        private final BodyCopier copier;
-
-        BodyCopyingRequest(ServerHttpRequest request, BodyCopier copier) {
-            super(request);
-            this.copier = copier;
-        }
-
-        @Override
-        public Flux<DataBuffer> getBody() {
-            return copier.tee(super.getBody());
         }
     }
 }

@@ -47,9 +47,7 @@ public final class AdaptiveConcurrencyLimit {
     private LatencySampler.@Nullable Summary baseline;
     private Experiment experiment = CONFIRMED;
 
-    /**
-     * Whether in-flight requests still exceed the initial limit. They were admitted earlier, so they are not sampled.
-     */
+    /** Whether requests that were admitted earlier still exceed the initial limit. They are not sampled. */
     private boolean draining;
 
     private long drainedAt;
@@ -121,8 +119,8 @@ public final class AdaptiveConcurrencyLimit {
             baseline = observed;
             return NONE;
         }
-        boolean queuing = observed.p10() - currentBaseline.p10()
-                > Math.max(QUEUING_FACTOR * currentBaseline.mean(), MIN_QUEUING_NANOS);
+        double queuingDelay = Math.max(QUEUING_FACTOR * currentBaseline.mean(), MIN_QUEUING_NANOS);
+        boolean queuing = observed.p10() - currentBaseline.p10() > queuingDelay;
         if (limit == NONE) {
             if (!queuing) {
                 baseline = currentBaseline.smoothedToward(observed);
@@ -130,8 +128,7 @@ public final class AdaptiveConcurrencyLimit {
             }
             experiment = new Experiment(throughput * observed.mean(), observed.mean());
             draining = true;
-            double wait = Math.max(QUEUING_FACTOR * currentBaseline.mean(), MIN_QUEUING_NANOS);
-            return clamp(throughput * (currentBaseline.mean() + wait));
+            return clamp(throughput * (currentBaseline.mean() + queuingDelay));
         }
         if (!rejected) {
             return NONE;

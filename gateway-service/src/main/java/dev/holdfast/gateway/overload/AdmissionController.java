@@ -18,9 +18,7 @@ public final class AdmissionController {
     private final ClusterId cluster;
     private final AtomicInteger inFlight = new AtomicInteger();
 
-    /**
-     * Requests whose response has not started. Only these can be queuing; a download or WebSocket may last for hours.
-     */
+    /** Requests whose response has not started. Only these can be queuing; a download or WebSocket may last hours. */
     private final AtomicInteger pending = new AtomicInteger();
 
     private final AdaptiveConcurrencyLimit adaptiveLimit;
@@ -74,9 +72,7 @@ public final class AdmissionController {
         inFlight.decrementAndGet();
     }
 
-    /**
-     * Records that a response has started or never will. With an adaptive limit, call this once per admitted request.
-     */
+    /** Records that a response has started or never will. With an adaptive limit, call once per admitted request. */
     public void decrementPendingCount() {
         if (pending.decrementAndGet() == 0 && adaptiveLimit.limit() != AdaptiveConcurrencyLimit.NONE) {
             adaptiveLimit.reset();

@@ -4,10 +4,7 @@ package dev.holdfast.gateway.retry;
 public enum AttemptFailure {
     /** The node refused the connection. */
     REFUSED("refused", true, true),
-    /**
-     * The connection failed for another reason: a connect timeout, no route, an unknown host or a TLS handshake
-     * failure.
-     */
+    /** Any other connect failure: a timeout, no route, an unknown host or a failed TLS handshake. */
     NOT_CONNECTED("unreachable", true, true),
     /**
      * The connection closed before the request was sent, or the node refused the stream without processing it, as in a
@@ -28,10 +25,7 @@ public enum AttemptFailure {
     HEDGED("hedged", false, true),
     /** The node responded with 502, 503 or 504. */
     FAILURE_STATUS("status", false, true),
-    /**
-     * A regional gateway rejected the request because of a limit. That gateway has not failed; others may have
-     * capacity.
-     */
+    /** A regional gateway rejected the request because of a limit. It has not failed; others may have capacity. */
     OVERLOADED("overload", false, false);
 
     private final String tag;

@@ -42,10 +42,7 @@ public final class HedgeDelayEstimator {
         estimate = estimate.withSample(nanos);
     }
 
-    /**
-     * Returns the delay after which a request may be hedged. It is at most {@code max}, which is also the initial
-     * value.
-     */
+    /** Returns the delay after which a request may be hedged: at most {@code max}, which is also the initial value. */
     public Duration hedgeDelay(Duration max) {
         Estimate current = estimate;
         if (current.samples() < MIN_SAMPLES) {

@@ -35,15 +35,8 @@ public final class RetryBudget {
     /** Takes one retry from the budget. Returns false if the budget is exhausted. */
     public synchronized boolean tryAcquire(Retries settings) {
         advanceWindow();
-        return tryAcquireWithin(allowedRetries(settings));
-    }
-
-    private long allowedRetries(Retries settings) {
-        return (long) requestsInWindow * settings.budgetPercent() / 100
+        long allowed = (long) requestsInWindow * settings.budgetPercent() / 100
                 + (long) settings.budgetMinimumPerSecond() * SLOTS;
-    }
-
-    private boolean tryAcquireWithin(long allowed) {
         if (retriesInWindow >= allowed) {
             return false;
         }

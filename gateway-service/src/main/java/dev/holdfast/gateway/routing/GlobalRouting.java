@@ -40,48 +40,46 @@ public final class GlobalRouting {
     public static ClusterState substituteRegionalGateways(ClusterState state, ClusterId gateways) {
         Optional<ClusterSnapshot> known = Optional.ofNullable(state.clusters().get(gateways));
         Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(state.clusters());
-        clusters.replaceAll((id, clusterSnapshot) -> {
-            if (clusterSnapshot.cluster().settings().routes().isEmpty()) {
-                return clusterSnapshot;
+        clusters.replaceAll((id, snapshot) -> {
+            if (snapshot.cluster().settings().routes().isEmpty()) {
+                return snapshot;
             }
             // Routes to the gateway cluster itself would cause a loop.
             return id.equals(gateways)
-                    ? withRoutes(clusterSnapshot, List.of())
-                    : known.map(regional -> routeViaGateways(regional, clusterSnapshot))
-                            .orElseGet(() -> clusterSnapshot.withNodes(List.of()));
+                    ? withRoutes(snapshot, List.of())
+                    : known.map(regional -> routeViaGateways(regional, snapshot))
+                            .orElseGet(() -> snapshot.withNodes(List.of()));
         });
         return state.withClusters(clusters);
     }
 
-    private static ClusterSnapshot withRoutes(ClusterSnapshot clusterSnapshot, List<Route> routes) {
-        Cluster cluster = clusterSnapshot.cluster();
+    private static ClusterSnapshot withRoutes(ClusterSnapshot snapshot, List<Route> routes) {
+        Cluster cluster = snapshot.cluster();
         return withCluster(
-                new Cluster(
-                        cluster.id(),
-                        cluster.settings().toBuilder().routes(routes).build(),
-                        cluster.version()),
-                clusterSnapshot);
+                cluster.withSettings(
+                        cluster.settings().toBuilder().routes(routes).build()),
+                snapshot);
     }
 
-    private static ClusterSnapshot withCluster(Cluster cluster, ClusterSnapshot clusterSnapshot) {
+    private static ClusterSnapshot withCluster(Cluster cluster, ClusterSnapshot snapshot) {
         return new ClusterSnapshot(
                 cluster,
-                clusterSnapshot.nodes(),
-                clusterSnapshot.health(),
-                clusterSnapshot.primary(),
-                clusterSnapshot.spares(),
-                clusterSnapshot.traffic(),
-                clusterSnapshot.off());
+                snapshot.nodes(),
+                snapshot.health(),
+                snapshot.primary(),
+                snapshot.spares(),
+                snapshot.traffic(),
+                snapshot.off());
     }
 
     /** Returns the cluster with its eligible regional gateways as nodes. */
-    private static ClusterSnapshot routeViaGateways(ClusterSnapshot gateways, ClusterSnapshot clusterSnapshot) {
+    private static ClusterSnapshot routeViaGateways(ClusterSnapshot gateways, ClusterSnapshot snapshot) {
         // Omit the version, so that unrelated changes to the cluster do not invalidate its routing state.
         Cluster cluster = new Cluster(
-                clusterSnapshot.cluster().id(),
-                globalSettings(gateways.cluster().settings(), clusterSnapshot.cluster()),
+                snapshot.cluster().id(),
+                globalSettings(gateways.cluster().settings(), snapshot.cluster()),
                 Revision.NONE);
-        return withCluster(cluster, gateways.withNodes(eligibleGateways(clusterSnapshot, gateways)));
+        return withCluster(cluster, gateways.withNodes(eligibleGateways(snapshot, gateways)));
     }
 
     /**
@@ -89,13 +87,13 @@ public final class GlobalRouting {
      * cluster has serving nodes. If no region has a gateway in service, returns all gateways that are on, because one
      * may still respond.
      */
-    private static List<Node> eligibleGateways(ClusterSnapshot clusterSnapshot, ClusterSnapshot gateways) {
+    private static List<Node> eligibleGateways(ClusterSnapshot snapshot, ClusterSnapshot gateways) {
         List<Node> enabled = gateways.nodes().stream()
-                .filter(gateway -> !gateways.isInDisabledRegion(gateway)
-                        && !clusterSnapshot.off().contains(gateway.region()))
+                .filter(gateway ->
+                        !gateways.isInDisabledRegion(gateway) && !snapshot.off().contains(gateway.region()))
                 .toList();
         Set<RegionId> withGateway = regionsOf(enabled, gateways::takesTraffic);
-        Set<RegionId> serving = new HashSet<>(regionsOf(clusterSnapshot.nodes(), clusterSnapshot::takesTraffic));
+        Set<RegionId> serving = new HashSet<>(regionsOf(snapshot.nodes(), snapshot::takesTraffic));
         serving.retainAll(withGateway);
         Set<RegionId> chosen = serving.isEmpty() ? withGateway : serving;
         return chosen.isEmpty()

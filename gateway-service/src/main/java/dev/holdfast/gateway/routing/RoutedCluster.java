@@ -7,7 +7,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
@@ -39,26 +39,26 @@ public final class RoutedCluster {
     /** The number of tiers that a node can be assigned to. */
     private static final int TIERS = 10;
 
-    private final ClusterState.ClusterSnapshot clusterSnapshot;
+    private final ClusterSnapshot snapshot;
     private final Set<NodeId> nodeIds = new HashSet<>();
     private final Map<NodeId, Target> serving = new LinkedHashMap<>();
     private final Priority highestPriority;
     private final RegionPriorities regions;
 
-    RoutedCluster(ClusterState.ClusterSnapshot clusterSnapshot) {
-        this(clusterSnapshot, RegionPriorities.NONE);
+    RoutedCluster(ClusterSnapshot snapshot) {
+        this(snapshot, RegionPriorities.NONE);
     }
 
-    private RoutedCluster(ClusterState.ClusterSnapshot clusterSnapshot, RegionPriorities regions) {
-        this.clusterSnapshot = clusterSnapshot;
+    private RoutedCluster(ClusterSnapshot snapshot, RegionPriorities regions) {
+        this.snapshot = snapshot;
         this.regions = regions;
         this.highestPriority = settings().routes().stream()
                 .map(Route::priority)
                 .max(naturalOrder())
                 .orElse(Priority.NORMAL);
-        for (Node node : clusterSnapshot.nodes()) {
+        for (Node node : snapshot.nodes()) {
             nodeIds.add(node.id());
-            Optional<NodeHealth> health = clusterSnapshot.healthOf(node.id());
+            Optional<NodeHealth> health = snapshot.healthOf(node.id());
             if (isServing(node, health)) {
                 serving.put(
                         node.id(),
@@ -67,8 +67,8 @@ public final class RoutedCluster {
                                 node.region(),
                                 node.zone(),
                                 node.address(),
-                                Math.max(1, clusterSnapshot.effectiveWeight(node)),
-                                clusterSnapshot.takesTraffic(node),
+                                Math.max(1, snapshot.effectiveWeight(node)),
+                                snapshot.takesTraffic(node),
                                 tier(node),
                                 node.labels()));
             }
@@ -76,13 +76,13 @@ public final class RoutedCluster {
     }
 
     private boolean isServing(Node node, Optional<NodeHealth> health) {
-        if (clusterSnapshot.isBlockedByRoutingControl(node)) {
+        if (snapshot.isBlockedByRoutingControl(node)) {
             return false;
         }
         if (settings().routesToPrimaryOnly()) {
             return isConfirmedPrimary(node.id());
         }
-        return !clusterSnapshot.isInactiveSpare(node)
+        return !snapshot.isInactiveSpare(node)
                 && node.adminState() == AdminState.ENABLED
                 && node.weight() > 0
                 && node.phase(settings(), health) == NodePhase.SERVING;
@@ -90,20 +90,18 @@ public final class RoutedCluster {
 
     /** The old primary remains the target while it is being fenced. A new primary gets traffic once it is confirmed. */
     private boolean isConfirmedPrimary(NodeId node) {
-        return clusterSnapshot
-                .primary()
+        return snapshot.primary()
                 .map(known -> known.record().primaryState())
-                .filter(primaryState ->
-                        primaryState.confirmed() && primaryState.primary().equals(node))
+                .filter(state -> state.confirmed() && state.primary().equals(node))
                 .isPresent();
     }
 
     public ClusterId id() {
-        return clusterSnapshot.cluster().id();
+        return snapshot.cluster().id();
     }
 
     public ClusterSettings settings() {
-        return clusterSnapshot.cluster().settings();
+        return snapshot.cluster().settings();
     }
 
     /** Returns the highest priority of any route of the cluster. */
@@ -134,29 +132,25 @@ public final class RoutedCluster {
      * @param serving whether to include only nodes that receive traffic; otherwise node and region states are ignored
      */
     public Map<RegionId, List<Endpoint>> addressesByRegion(boolean serving) {
-        return clusterSnapshot.nodes().stream()
-                .filter(node -> !serving || clusterSnapshot.takesTraffic(node))
+        return snapshot.nodes().stream()
+                .filter(node -> !serving || snapshot.takesTraffic(node))
                 .collect(Collectors.groupingBy(Node::region, Collectors.mapping(Node::address, Collectors.toList())));
     }
 
     /** Returns the region of the node, or empty if the cluster does not route to the node. */
     public Optional<RegionId> regionOf(NodeId node) {
-        return clusterSnapshot.nodes().stream()
+        return snapshot.nodes().stream()
                 .filter(member -> member.id().equals(node))
                 .map(Node::region)
                 .findFirst();
     }
 
-    /**
-     * Returns the total weight of each tier in the unit of {@link Target#weight()}, including nodes that are not
-     * serving.
-     */
+    /** Returns the total {@link Target#weight()} of each tier, including nodes that are not serving. */
     public Map<Integer, Integer> weightByTier() {
         Map<Integer, Integer> weights = new HashMap<>();
-        clusterSnapshot.nodes().stream()
-                .filter(node -> node.weight() > 0 && !clusterSnapshot.isInactiveSpare(node))
-                .forEach(node -> weights.merge(
-                        tier(node), node.weight() * ClusterState.ClusterSnapshot.FULL_SHARE, Integer::sum));
+        snapshot.nodes().stream()
+                .filter(node -> node.weight() > 0 && !snapshot.isInactiveSpare(node))
+                .forEach(node -> weights.merge(tier(node), node.weight() * ClusterSnapshot.FULL_SHARE, Integer::sum));
         return weights;
     }
 
@@ -173,15 +167,15 @@ public final class RoutedCluster {
         if (isPreview) {
             newestRelease().ifPresent(release -> requested.put(Node.RELEASE_LABEL, release));
         }
-        List<Node> nodes = clusterSnapshot.nodes().stream()
+        List<Node> nodes = snapshot.nodes().stream()
                 .filter(node -> node.labels().entrySet().containsAll(requested.entrySet()))
                 .map(node -> isPreview ? node.withWeight(Math.max(1, node.weight())) : node)
                 .toList();
-        return new RoutedCluster(clusterSnapshot.withNodes(nodes), regions);
+        return new RoutedCluster(snapshot.withNodes(nodes), regions);
     }
 
     private Optional<String> newestRelease() {
-        return clusterSnapshot.nodes().stream()
+        return snapshot.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.labels().get(Node.RELEASE_LABEL)))
                 .filter(release -> NUMBER.matcher(release).matches())
                 .max(Comparator.comparingInt(String::length).thenComparing(naturalOrder()));
@@ -189,7 +183,7 @@ public final class RoutedCluster {
 
     /** Returns a view in which all tiers of a preferred region precede those of later regions. */
     public RoutedCluster withRegionPriorities(RegionPriorities requested) {
-        return requested.isEmpty() ? this : new RoutedCluster(clusterSnapshot, requested);
+        return requested.isEmpty() ? this : new RoutedCluster(snapshot, requested);
     }
 
     private int tier(Node node) {
@@ -198,17 +192,17 @@ public final class RoutedCluster {
 
     /** Returns whether the nodes of this view are regional gateways. */
     public boolean isBehindGateways() {
-        return clusterSnapshot.nodes().stream().anyMatch(node -> !node.cluster().equals(id()));
+        return snapshot.nodes().stream().anyMatch(node -> !node.cluster().equals(id()));
     }
 
     /** Returns the nodes that belong to the cluster itself, excluding substituted regional gateways. */
     Stream<NodeId> ownNodes() {
-        return clusterSnapshot.nodes().stream()
+        return snapshot.nodes().stream()
                 .filter(node -> node.cluster().equals(id()))
                 .map(Node::id);
     }
 
-    boolean isBuiltFrom(ClusterState.ClusterSnapshot newer) {
-        return clusterSnapshot.equals(newer);
+    boolean isBuiltFrom(ClusterSnapshot newer) {
+        return snapshot.equals(newer);
     }
 }

@@ -43,30 +43,21 @@ public final class RoutingTable {
         this.index = index;
     }
 
-    /**
-     * Builds the table for {@code state}. Unchanged parts of {@code previous} are reused, which does not affect the
-     * result.
-     */
+    /** Builds the table for {@code state}. Reuses unchanged parts of {@code previous} without affecting the result. */
     public static RoutingTable of(ClusterState state, RoutingTable previous) {
         Map<ClusterId, RoutedCluster> clusters = new HashMap<>();
         SortedMap<ClusterId, List<Route>> routes = new TreeMap<>();
-        state.clusters().forEach((id, clusterSnapshot) -> {
+        state.clusters().forEach((id, snapshot) -> {
             RoutedCluster cached = previous.clusters.get(id);
-            clusters.put(
-                    id,
-                    cached != null && cached.isBuiltFrom(clusterSnapshot)
-                            ? cached
-                            : new RoutedCluster(clusterSnapshot));
-            routes.put(id, clusterSnapshot.cluster().settings().routes());
+            clusters.put(id, cached != null && cached.isBuiltFrom(snapshot) ? cached : new RoutedCluster(snapshot));
+            routes.put(id, snapshot.cluster().settings().routes());
         });
         RouteIndex index = routes.equals(previous.routes) ? previous.index : new RouteIndex(routes);
         return new RoutingTable(
                 state.revision(), state.off().shares(), clusters, clusterByNode(clusters, previous), routes, index);
     }
 
-    /**
-     * Maps each node to its cluster. The previous map is reused if possible, because there may be thousands of nodes.
-     */
+    /** Reuses the previous map if possible, because there may be thousands of nodes. */
     private static Map<NodeId, ClusterId> clusterByNode(Map<ClusterId, RoutedCluster> clusters, RoutingTable previous) {
         boolean same = clusters.keySet().equals(previous.clusters.keySet())
                 && clusters.values().stream()

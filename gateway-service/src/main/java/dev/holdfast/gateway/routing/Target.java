@@ -4,14 +4,14 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.util.Map;
 
 /**
  * A serving node: enabled, synchronized, and with a positive weight.
  *
- * @param weight the current relative weight, above 0 (see {@link ClusterState.ClusterSnapshot#effectiveWeight}); reduced during slow
- *     start
+ * @param weight the current relative weight, above 0 (see {@link ClusterSnapshot#effectiveWeight}); reduced
+ *     during slow start
  * @param healthy the last quorum verdict; an unhealthy node receives requests only in panic mode
  * @param tier the priority level; 0 is used first, and higher tiers receive the spillover
  */
@@ -24,11 +24,6 @@ public record Target(
         boolean healthy,
         int tier,
         Map<String, String> labels) {
-
-    /** Creates a target in the first tier, without labels. */
-    public Target(NodeId id, RegionId region, ZoneId zone, Endpoint address, int weight, boolean healthy) {
-        this(id, region, zone, address, weight, healthy, 0, Map.of());
-    }
 
     /** Returns a copy with the given fraction of the weight, but at least 1. */
     public Target withWeightFraction(double fraction) {

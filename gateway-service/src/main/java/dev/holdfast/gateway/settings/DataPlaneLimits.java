@@ -33,7 +33,7 @@ public record DataPlaneLimits(
 
     public DataPlaneLimits {
         Map.of("request-line", requestLine, "headers", headers, "max-buffered-body", maxBufferedBody)
-                .forEach((name, size) -> requireSize(name, size));
+                .forEach(DataPlaneLimits::requireSize);
         if (body != null && body.toBytes() < 1) {
             throw new IllegalArgumentException("holdfast.gateway.limits.body must be at least 1B (got " + body + ")");
         }

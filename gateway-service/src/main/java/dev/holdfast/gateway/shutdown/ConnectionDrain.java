@@ -28,8 +28,8 @@ import reactor.netty.http.server.HttpServerState;
  *
  * <p>A load balancer stops sending new connections to a terminating gateway, but clients keep using the ones they have.
  * Closing those without notice races with the next request (RFC 9112, section 9.5). During the shutdown delay the
- * gateway therefore fails its readiness probe, keeps serving, and asks each client to reconnect: with {@code Connection:
- * close} in HTTP/1.1, and with a GOAWAY frame in HTTP/2.
+ * gateway therefore fails its readiness probe, keeps serving, and asks each client to reconnect: with {@code
+ * Connection: close} in HTTP/1.1, and with a GOAWAY frame in HTTP/2.
  */
 public final class ConnectionDrain implements NettyServerCustomizer {
 

@@ -5,9 +5,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/**
- * Signals long-lived streams that the control plane is shutting down. Otherwise shutdown would wait for them to end.
- */
+/** Tells long-lived streams that the control plane is shutting down, so that shutdown does not wait for them. */
 public final class ControlPlaneShutdownSignal implements ApplicationListener<ContextClosedEvent> {
 
     private final Sinks.Empty<Void> closing = Sinks.empty();

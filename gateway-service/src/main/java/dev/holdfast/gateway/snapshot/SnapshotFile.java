@@ -29,9 +29,7 @@ import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Stores the last known good cluster state in a file, which is replaced atomically. Only the owner can read the file.
- */
+/** Stores the last known good cluster state in a file that is replaced atomically and readable only by its owner. */
 public final class SnapshotFile {
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotFile.class);
@@ -42,10 +40,7 @@ public final class SnapshotFile {
     private static final Set<StandardOpenOption> NEW_FILE =
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
-    /**
-     * The output is streamed. With thousands of nodes, a single array of several megabytes would stall requests during
-     * garbage collection.
-     */
+    /** Output is streamed, because an array of several megabytes would stall requests during garbage collection. */
     private static final int BUFFER_SIZE = 64 * 1024;
 
     private final Path file;

@@ -38,11 +38,7 @@ public final class SnapshotWriter implements AutoCloseable {
     private final AtomicReference<@Nullable ClusterState> pending = new AtomicReference<>();
     private volatile @Nullable Instant writtenAt;
 
-    /**
-     * Creates the writer.
-     *
-     * @param executor a single-threaded executor, which is shut down on close
-     */
+    /** @param executor a single-threaded executor, which is shut down on close */
     public SnapshotWriter(
             SnapshotFile file, InstantSource clock, ScheduledExecutorService executor, MeterRegistry meters) {
         this.file = file;

@@ -8,8 +8,6 @@ import reactor.core.publisher.Mono;
 @FunctionalInterface
 public interface ForwardingChain {
 
-    /**
-     * Forwards the request. Completes when the response has been written, and fails if it was not written completely.
-     */
+    /** Forwards the request. Completes when the response has been written, and fails if it is incomplete. */
     Mono<Void> forward(ServerWebExchange exchange, RouteMatch match);
 }

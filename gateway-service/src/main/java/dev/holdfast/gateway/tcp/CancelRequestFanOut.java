@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Copies a PostgreSQL CancelRequest to the other standbys of a read-only port.
  *
- * <p>A client cancels a query on a new connection, which may be routed to another standby than its session. A server ignores
- * a request whose process ID and secret key it does not know (PostgreSQL manual, "Canceling Requests in Progress"). The
- * handler watches what is written to the node, and removes itself after the first packet that is not an encryption request.
- * It cannot see a request that is sent over TLS.
+ * <p>A client cancels a query on a new connection, which may be routed to another standby than its session. A server
+ * ignores a request whose process ID and secret key it does not know (PostgreSQL manual, "Canceling Requests in
+ * Progress"). The handler watches what is written to the node, and removes itself after the first packet that is not an
+ * encryption request. It cannot see a request that is sent over TLS.
  */
 final class CancelRequestFanOut extends ChannelOutboundHandlerAdapter {
 

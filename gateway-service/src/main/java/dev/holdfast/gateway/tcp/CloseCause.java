@@ -1,27 +1,24 @@
 package dev.holdfast.gateway.tcp;
 
+import java.util.Locale;
+
 /** The reason why an established connection was closed. */
 enum CloseCause {
     /** Both sides closed the connection normally. */
-    ENDED("ended"),
+    ENDED,
     /** One side aborted the connection. */
-    BROKEN("broken"),
+    BROKEN,
     /** The latest epoch has a different primary. */
-    EPOCH("epoch"),
+    EPOCH,
     /** The standby was promoted or removed, became unhealthy, or is pending reinitialization. */
-    INELIGIBLE("ineligible"),
+    INELIGIBLE,
     /** The idle timeout expired. */
-    IDLE("idle"),
+    IDLE,
     /** The listener or cluster was removed, or the gateway is shutting down. */
-    LISTENER_CLOSED("listener-closed");
+    LISTENER_CLOSED;
 
-    private final String tag;
-
-    CloseCause(String tag) {
-        this.tag = tag;
-    }
-
+    /** Returns the metric tag value. */
     String tag() {
-        return tag;
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -10,7 +10,7 @@ import dev.holdfast.gateway.tcp.route.TrackedPrimary;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.PostgresSettings.Listeners;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,54 +30,49 @@ final class ClusterListeners {
     private final ConnectionCounter connectionCounter = new ConnectionCounter();
     private final Map<ListenerKind, TcpListener> listeners = new EnumMap<>(ListenerKind.class);
     private final Set<NodeId> withinLag = new HashSet<>();
-    private ClusterState.ClusterSnapshot clusterSnapshot;
-    private TrackedPrimary trackedPrimary = TrackedPrimary.NONE;
+    private ClusterSnapshot snapshot;
+    private TrackedPrimary tracked = TrackedPrimary.NONE;
 
-    /** Creates a listener. */
+    /** Creates the listeners of a cluster. */
     interface ListenerFactory {
         TcpListener create(ListenerId id, ConnectionCounter connectionCounter, TcpRoute route, Listeners limits);
     }
 
-    ClusterListeners(ClusterState.ClusterSnapshot clusterSnapshot) {
-        this.clusterSnapshot = clusterSnapshot;
+    ClusterListeners(ClusterSnapshot snapshot) {
+        this.snapshot = snapshot;
     }
 
     /** Applies a newer cluster snapshot. */
-    void update(ClusterState.ClusterSnapshot newer, ListenerFactory factory) {
-        boolean primaryChanged = !newer.primary().equals(clusterSnapshot.primary());
-        clusterSnapshot = newer;
-        if (primaryChanged && trackedPrimary.isAheadOf(newer.primary())) {
+    void update(ClusterSnapshot newer, ListenerFactory factory) {
+        boolean primaryChanged = !newer.primary().equals(snapshot.primary());
+        snapshot = newer;
+        if (primaryChanged && tracked.isAheadOf(newer.primary())) {
             log.warn(
                     "Cluster {}: ignoring the primary record with fencing token {}, which is older than {}; "
                             + "the store has been rolled back",
                     newer.cluster().id(),
-                    newer.primary()
-                            .map(requirePrimary -> requirePrimary.record().fencingToken()),
-                    trackedPrimary.record().map(record -> record.fencingToken()));
+                    newer.primary().map(stored -> stored.record().fencingToken()),
+                    tracked.record().map(record -> record.fencingToken()));
         }
-        trackedPrimary = trackedPrimary.advanceTo(newer.primary());
+        tracked = tracked.advanceTo(newer.primary());
         // A standby that returns must be probed again, because its previous result is stale.
-        withinLag.retainAll(ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
+        withinLag.retainAll(ReadOnlyRoute.standbysToProbe(snapshot, tracked).stream()
                 .map(Node::id)
                 .toList());
         Listeners declared = ListenerPlan.declaredListeners(newer);
         for (ListenerKind kind : ListenerKind.values()) {
             TcpListener existing = listeners.get(kind);
             if (kind.portIn(declared).isEmpty()) {
-                close(kind, existing);
+                if (existing != null) {
+                    existing.close();
+                    listeners.remove(kind);
+                }
             } else if (existing == null) {
                 ListenerId id = new ListenerId(newer.cluster().id(), kind);
                 listeners.put(kind, factory.create(id, connectionCounter, route(kind), declared));
             } else {
                 existing.update(route(kind), declared);
             }
-        }
-    }
-
-    private void close(ListenerKind kind, @Nullable TcpListener existing) {
-        if (existing != null) {
-            existing.close();
-            listeners.remove(kind);
         }
     }
 
@@ -93,8 +87,8 @@ final class ClusterListeners {
 
     private TcpRoute route(ListenerKind kind) {
         return switch (kind) {
-            case READ_WRITE -> ReadWriteRoute.of(clusterSnapshot, trackedPrimary);
-            case READ_ONLY -> ReadOnlyRoute.of(clusterSnapshot, trackedPrimary, withinLag);
+            case READ_WRITE -> ReadWriteRoute.of(snapshot, tracked);
+            case READ_ONLY -> ReadOnlyRoute.of(snapshot, tracked, withinLag);
         };
     }
 
@@ -104,8 +98,8 @@ final class ClusterListeners {
             withinLag.clear();
             return;
         }
-        long maximumLag = ListenerPlan.declaredListeners(clusterSnapshot).maximumLag();
-        for (Node node : ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary)) {
+        long maximumLag = ListenerPlan.declaredListeners(snapshot).maximumLag();
+        for (Node node : ReadOnlyRoute.standbysToProbe(snapshot, tracked)) {
             node.failover().agent().ifPresent(agent -> {
                 LagQuery query = new LagQuery(node.id(), agent, maximumLag);
                 probe.probe(agent, maximumLag, callbacks.apply(query));
@@ -124,11 +118,11 @@ final class ClusterListeners {
     /** Records the result of a lag probe, unless its parameters are out of date. */
     void onLagResult(LagQuery query, boolean within) {
         TcpListener listener = listeners.get(ListenerKind.READ_ONLY);
-        boolean stillCurrent = query.maximumLag()
-                        == ListenerPlan.declaredListeners(clusterSnapshot).maximumLag()
-                && ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
-                        .anyMatch(node -> node.id().equals(query.node())
-                                && node.failover().agent().equals(Optional.of(query.agent())));
+        boolean stillCurrent =
+                query.maximumLag() == ListenerPlan.declaredListeners(snapshot).maximumLag()
+                        && ReadOnlyRoute.standbysToProbe(snapshot, tracked).stream()
+                                .anyMatch(node -> node.id().equals(query.node())
+                                        && node.failover().agent().equals(Optional.of(query.agent())));
         if (listener == null || !stillCurrent) {
             return;
         }

@@ -7,10 +7,7 @@ final class ConnectionCounter {
 
     private final AtomicInteger count = new AtomicInteger();
 
-    /**
-     * Counts a connection if there are fewer than {@code limit}. After a result of true, the caller must call
-     * {@link #release}.
-     */
+    /** Counts a connection if there are fewer than {@code limit}. On success, the caller must {@link #release} it. */
     boolean tryAcquire(int limit) {
         if (count.incrementAndGet() <= limit) {
             return true;

@@ -1,5 +1,7 @@
 package dev.holdfast.gateway.tcp;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /** The metrics of one listener. See {@code docs/guides/tcp-listeners.md}. */
 final class ListenerMeters {
@@ -28,11 +29,8 @@ final class ListenerMeters {
 
     ListenerMeters(ListenerId listener, MeterRegistry registry) {
         this.registry = registry;
-        Tags tags = Tags.of(
-                "cluster",
-                listener.cluster().value(),
-                "listener",
-                listener.kind().tag());
+        Tags tags = Tags.of("cluster", listener.cluster().value())
+                .and("listener", listener.kind().tag());
         all.add(Gauge.builder("holdfast.gateway.tcp.held", held, AtomicInteger::get)
                 .description("Client connections waiting for a node")
                 .tags(tags)
@@ -83,27 +81,21 @@ final class ListenerMeters {
 
     /** Records a connection that was refused without being held. */
     void recordRefusedOnAccept(RefuseCause cause) {
-        incrementIfPresent(refused.get(cause));
+        requireNonNull(refused.get(cause)).increment();
     }
 
     void recordRefused(RefuseCause cause) {
         held.decrementAndGet();
-        incrementIfPresent(refused.get(cause));
+        requireNonNull(refused.get(cause)).increment();
     }
 
     void recordClosed(CloseCause cause) {
         open.decrementAndGet();
-        incrementIfPresent(closed.get(cause));
+        requireNonNull(closed.get(cause)).increment();
     }
 
     /** Removes the meters of a closed listener. */
     void removeAll() {
         all.forEach(registry::remove);
-    }
-
-    private static void incrementIfPresent(@Nullable Counter counter) {
-        if (counter != null) {
-            counter.increment();
-        }
     }
 }

@@ -20,9 +20,6 @@ interface PrimaryProbe {
      */
     void probe(Endpoint agent, Consumer<Result> callback);
 
-    /**
-     * Sends one long-polling probe. A result other than {@code READY} may be delayed until shortly before the probe
-     * timeout.
-     */
+    /** Sends one long-polling probe. A result other than {@code READY} may be delayed almost until the timeout. */
     void awaitReady(Endpoint agent, Consumer<Result> callback);
 }

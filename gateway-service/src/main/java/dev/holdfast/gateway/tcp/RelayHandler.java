@@ -70,10 +70,7 @@ final class RelayHandler extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
-    /**
-     * Returns whether the peer closed its side before relaying began. Reading is off until then, so early data also
-     * implies this.
-     */
+    /** Returns whether the peer closed before relaying began. Reading is off until then, so early data implies it. */
     boolean hasClosedEarly() {
         return inputEnded || receivedEarlyData;
     }

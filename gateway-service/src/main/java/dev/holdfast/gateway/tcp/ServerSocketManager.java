@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Manages the server sockets. A port that cannot be bound is reported, and retried until it is bound or no longer
- * needed. Thread-safe.
- */
+/** Manages the server sockets. A failed bind is reported, and retried while the port is needed. Thread-safe. */
 final class ServerSocketManager {
 
     private static final Logger log = LoggerFactory.getLogger(ServerSocketManager.class);
@@ -38,8 +35,6 @@ final class ServerSocketManager {
     private final Map<Integer, Port> ports = new HashMap<>();
 
     /**
-     * Creates the manager.
-     *
      * @param bootstrap fully configured, except for the child handler
      * @param address returns the bind address for a port
      * @param proxies the proxies whose connections start with a PROXY header

@@ -35,9 +35,7 @@ final class TcpListener {
     /** Short compared to any failover, and ten attempts per second cause negligible load. */
     static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
-    /**
-     * The delay between readiness probes of a node that is being promoted. It is short because all clients are waiting.
-     */
+    /** The delay between readiness probes during a promotion. Short, because all clients are waiting. */
     private static final Duration PROMOTION_POLL_INTERVAL = Duration.ofMillis(20);
 
     /**
@@ -72,11 +70,7 @@ final class TcpListener {
     private volatile Listeners limits;
     private volatile boolean closed;
 
-    /**
-     * Creates a listener.
-     *
-     * @param connectionCounter shared by all listeners of the cluster
-     */
+    /** @param connectionCounter shared by all listeners of the cluster */
     TcpListener(
             ListenerId id,
             ConnectionCounter connectionCounter,
@@ -132,10 +126,7 @@ final class TcpListener {
         sessions.forEach(TcpSession::onListenerChanged);
     }
 
-    /**
-     * Polls the agent of a node that is being promoted, because it knows before the store that the node accepts
-     * clients.
-     */
+    /** Polls the agent of a node that is being promoted, which knows before the store that it accepts clients. */
     private void awaitPromotion(TcpRoute promoting) {
         Optional<Endpoint> agent = promoting.afterPromotion().flatMap(TcpRoute::agent);
         if (agent.isEmpty() || closed || !promoting.equals(route)) {
@@ -154,10 +145,7 @@ final class TcpListener {
         });
     }
 
-    /**
-     * Routes to the promoted node, even if the store still reports the promotion as in progress. Does nothing if the
-     * route has changed.
-     */
+    /** Routes to the promoted node, even before the store confirms it. Does nothing if the route has changed. */
     private synchronized void confirmPromotion(TcpRoute promoted) {
         if (promoted.equals(route)) {
             confirmedPromotion = Optional.of(promoted);
@@ -247,8 +235,8 @@ final class TcpListener {
     }
 
     /**
-     * Selects a node, and counts a connection to it until {@link #releaseTarget} is called. The count is taken while the
-     * selecting route is still current, so that a node gets no new connection once a route excludes it.
+     * Selects a node, and counts a connection to it until {@link #releaseTarget} is called. The count is taken while
+     * the selecting route is still current, so that a node gets no new connection once a route excludes it.
      */
     Optional<TcpTarget> chooseTarget(Set<TcpTarget> tried) {
         while (true) {

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.gateway.tcp.TcpListener.ListenerContext;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerPlan;
 import dev.holdfast.gateway.tcp.route.ListenerPlan.UnservedListener;
@@ -56,8 +57,8 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
     private static final int CONNECTIONS_PER_AGENT = 2;
 
     private final Set<Integer> reservedPorts;
-    private final Dependencies dependencies;
-    private final TcpListener.ListenerContext listenerContext;
+    private final MeterRegistry meters;
+    private final ListenerContext listenerContext;
     private final RelayThreads threads = RelayThreads.start();
     /** Used for DNS resolution and agent probes. */
     private final LoopResources loops = LoopResources.create("tcp-agents", 1, true);
@@ -71,34 +72,28 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
     private boolean stopped;
 
     /**
-     * Dependencies of the proxy.
-     *
-     * @param onConnectFailure called for each node that could not be connected to
-     * @param clock monotonic, in nanoseconds
-     */
-    public record Dependencies(MeterRegistry meters, Consumer<NodeId> onConnectFailure, LongSupplier clock) {}
-
-    /**
-     * Creates the proxy.
-     *
      * @param reservedPorts ports that the gateway uses itself and that listeners cannot use
+     * @param onConnectFailure called for each node that could not be connected to
      */
-    public TcpProxy(TcpSettings settings, Set<Integer> reservedPorts, Dependencies dependencies) {
-        this(settings, reservedPorts, dependencies, UnaryOperator.identity());
+    public TcpProxy(
+            TcpSettings settings,
+            Set<Integer> reservedPorts,
+            MeterRegistry meters,
+            Consumer<NodeId> onConnectFailure,
+            LongSupplier nanoClock) {
+        this(settings, reservedPorts, meters, onConnectFailure, nanoClock, UnaryOperator.identity());
     }
 
-    /**
-     * Creates the proxy with a custom connector.
-     *
-     * @param connectorDecorator wraps or replaces the default TCP connector
-     */
+    /** @param connectorDecorator wraps or replaces the default TCP connector */
     TcpProxy(
             TcpSettings settings,
             Set<Integer> reservedPorts,
-            Dependencies dependencies,
+            MeterRegistry meters,
+            Consumer<NodeId> onConnectFailure,
+            LongSupplier nanoClock,
             UnaryOperator<NodeConnector> connectorDecorator) {
         this.reservedPorts = Set.copyOf(reservedPorts);
-        this.dependencies = dependencies;
+        this.meters = meters;
         this.agents = ConnectionProvider.builder("agents")
                 .maxConnections(CONNECTIONS_PER_AGENT)
                 .pendingAcquireTimeout(HttpLagProbe.TIMEOUT)
@@ -107,13 +102,13 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
         HttpClient http =
                 HttpClient.create(agents).runOn(loops).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
         this.lagProbe = new HttpLagProbe(http);
-        this.listenerContext = new TcpListener.ListenerContext(
+        this.listenerContext = new ListenerContext(
                 connectorDecorator.apply(newConnector()),
-                dependencies.onConnectFailure(),
+                onConnectFailure,
                 counter,
                 new HttpPrimaryProbe(http),
                 threads.group(),
-                dependencies.clock());
+                nanoClock);
         this.serverSocketManager = new ServerSocketManager(
                 serverBootstrap(),
                 port -> settings.address().isEmpty()
@@ -122,7 +117,7 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
                 settings.proxyProtocol());
         Gauge.builder("holdfast.gateway.tcp.unserved", () -> unservedListeners().size())
                 .description("Declared listeners that are not open")
-                .register(dependencies.meters());
+                .register(meters);
         var _ = threads.group()
                 .scheduleAtFixedRate(
                         this::probeAgents, PROBE_INTERVAL.toMillis(), PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -167,13 +162,13 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
             }
             return removed;
         });
-        state.clusters().forEach((id, clusterSnapshot) -> {
+        state.clusters().forEach((id, snapshot) -> {
             // A cluster that no longer declares listeners is still updated, to close its connections and retain its
             // epoch.
             if (clusters.containsKey(id)
-                    || !ListenerPlan.declaredListeners(clusterSnapshot).equals(Listeners.NONE)) {
-                clusters.computeIfAbsent(id, key -> new ClusterListeners(clusterSnapshot))
-                        .update(clusterSnapshot, this::listener);
+                    || !ListenerPlan.declaredListeners(snapshot).equals(Listeners.NONE)) {
+                clusters.computeIfAbsent(id, key -> new ClusterListeners(snapshot))
+                        .update(snapshot, this::listener);
             }
         });
         Map<Integer, TcpListener> desired = new HashMap<>();
@@ -183,8 +178,7 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
     }
 
     private TcpListener listener(ListenerId id, ConnectionCounter connectionCounter, TcpRoute route, Listeners limits) {
-        return new TcpListener(
-                id, connectionCounter, listenerContext, new ListenerMeters(id, dependencies.meters()), route, limits);
+        return new TcpListener(id, connectionCounter, listenerContext, new ListenerMeters(id, meters), route, limits);
     }
 
     private Optional<TcpListener> listener(ListenerId id) {

@@ -57,11 +57,7 @@ final class TcpSession {
     private long lastActivityAt;
     private long lastClientDataAt;
 
-    /**
-     * Creates a session.
-     *
-     * @param awaitsHeader whether the connection starts with a PROXY header
-     */
+    /** @param awaitsHeader whether the connection starts with a PROXY header */
     TcpSession(TcpListener listener, boolean awaitsHeader) {
         this.listener = listener;
         this.awaitsHeader = awaitsHeader;
@@ -289,12 +285,10 @@ final class TcpSession {
         lastActivityAt = listener.now();
         lastClientDataAt = lastActivityAt;
         listener.onEstablished(lastActivityAt - acceptedAt);
-        sendProxyHeader(succeeded.node().channel());
+        Channel toNode = succeeded.node().channel();
+        sendProxyHeader(toNode);
         if (listener.route() instanceof ReadOnlyRoute route) {
-            succeeded
-                    .node()
-                    .channel()
-                    .pipeline()
+            toNode.pipeline()
                     .addLast(new CancelRequestFanOut(
                             () -> route.addressesExcept(succeeded.target()), this::connectForCancel));
         }
@@ -357,10 +351,7 @@ final class TcpSession {
         }
     }
 
-    /**
-     * Called when a peer closes its side before the session is established. An attempt in progress may still serve the
-     * client.
-     */
+    /** Called when a peer closes before the session is established. A pending attempt may still serve the client. */
     void onEarlyClose(RelayHandler handler) {
         if (handler == client && state == State.HELD) {
             onClientLeft();

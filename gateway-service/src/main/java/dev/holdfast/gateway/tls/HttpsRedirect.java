@@ -23,11 +23,7 @@ public final class HttpsRedirect implements SmartLifecycle {
     private final HttpServer server;
     private volatile @Nullable DisposableServer running;
 
-    /**
-     * Creates the redirect server.
-     *
-     * @param server configured with the address, the port, and the limits of the data port
-     */
+    /** @param server configured with the address, the port, and the limits of the data port */
     public HttpsRedirect(HttpServer server) {
         this.server = server;
     }

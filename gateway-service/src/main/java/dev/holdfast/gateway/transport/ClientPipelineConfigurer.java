@@ -13,7 +13,6 @@ import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.time.Duration;
 import java.util.List;
-import reactor.netty.Connection;
 import reactor.netty.ConnectionObserver;
 import reactor.netty.NettyPipeline;
 
@@ -43,7 +42,6 @@ public final class ClientPipelineConfigurer extends ChannelInboundHandlerAdapter
      * Installs the handlers on a new connection.
      *
      * @param streamIdleTimeout how long a started response may be idle
-     * @param paths normalizes request paths
      */
     public static void install(Channel connection, Duration streamIdleTimeout, PathNormalizer paths) {
         ClientPipelineConfigurer configurer = new ClientPipelineConfigurer(streamIdleTimeout, paths);
@@ -55,18 +53,13 @@ public final class ClientPipelineConfigurer extends ChannelInboundHandlerAdapter
     /** Adds an idle timeout to each HTTP/2 stream, because one response may stall while others continue. */
     public static ConnectionObserver streamObserver(Duration streamIdleTimeout) {
         return (connection, state) -> {
-            if (state.equals(ConnectionObserver.State.CONFIGURED) && isStream(connection)) {
-                connection
-                        .channel()
-                        .pipeline()
+            if (state.equals(ConnectionObserver.State.CONFIGURED)
+                    && connection.channel() instanceof Http2StreamChannel stream) {
+                stream.pipeline()
                         .addAfter(
                                 NettyPipeline.H2ToHttp11Codec, IDLE_TIMEOUT, new IdleTimeoutHandler(streamIdleTimeout));
             }
         };
-    }
-
-    private static boolean isStream(Connection connection) {
-        return connection.channel() instanceof Http2StreamChannel;
     }
 
     private void configureHttp1(ChannelPipeline pipeline) {

@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.NetUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +33,7 @@ final class Http1RequestValidator extends ChannelInboundHandlerAdapter {
     private final ConnectionCloseHandler closeHandler;
     private boolean rejected;
 
-    /**
-     * Creates the validator.
-     *
-     * @param closeHandler the following handler, which counts the requests that reach it
-     */
+    /** @param closeHandler the following handler, which counts the requests that reach it */
     Http1RequestValidator(PathNormalizer paths, ConnectionCloseHandler closeHandler) {
         this.paths = paths;
         this.closeHandler = closeHandler;
@@ -74,7 +71,9 @@ final class Http1RequestValidator extends ChannelInboundHandlerAdapter {
         String path = RequestRules.extractPath(request.uri(), host);
         String target = path == null ? null : paths.normalize(RequestTarget.percentEncode(path));
         if (violation != null || path == null || target == null) {
-            markMalformed(request, violation);
+            String reason = Objects.requireNonNullElse(
+                    violation, "the request target must be an unambiguous path on the request's Host");
+            request.setDecoderResult(DecoderResult.failure(new MalformedRequestException(reason)));
         } else {
             request.setUri(target);
             request.headers().remove(RequestTarget.HEADER);
@@ -114,13 +113,6 @@ final class Http1RequestValidator extends ChannelInboundHandlerAdapter {
             case TooLongHttpHeaderException headers -> HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE;
             default -> HttpResponseStatus.BAD_REQUEST;
         };
-    }
-
-    private static void markMalformed(HttpRequest request, @Nullable String violation) {
-        request.setDecoderResult(DecoderResult.failure(new MalformedRequestException(
-                violation != null
-                        ? violation
-                        : "the request target must be an unambiguous path on the request's Host")));
     }
 
     /** Nodes require a Host header, which old clients, such as some health checkers, do not send. */

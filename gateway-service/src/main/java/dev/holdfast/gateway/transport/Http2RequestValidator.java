@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP/2 counterpart of {@link Http1RequestValidator}. Rejects requests that would become ambiguous when translated to
- * HTTP/1.1, beyond what Netty's codec rejects. Installed between the codec and the stream channels.
+ * The HTTP/2 counterpart of {@link Http1RequestValidator}. Rejects requests that would become ambiguous when translated
+ * to HTTP/1.1, beyond what Netty's codec rejects. Installed between the codec and the stream channels.
  */
 final class Http2RequestValidator extends ChannelInboundHandlerAdapter {
 
@@ -69,10 +69,7 @@ final class Http2RequestValidator extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /**
-     * Normalizes the host and path. Returns false if the scheme, method, host or path is invalid, or for a proxy
-     * request.
-     */
+    /** Normalizes the host and path. Returns false for an invalid scheme, method, host or path, or a proxy request. */
     private boolean validateAndNormalize(Http2Headers head) {
         String authority = authority(head);
         String path = head.path() == null ? "" : head.path().toString();

@@ -18,17 +18,17 @@ public final class InterimResponses {
     private InterimResponses() {}
 
     /**
-     * Sends {@code interim} unless the client uses HTTP/1.0, is not reading, or has been sent the final response. May be called
-     * from any thread.
+     * Sends {@code interim} unless the client uses HTTP/1.0, is not reading, or has been sent the final response. May
+     * be called from any thread.
      */
     public static void forward(HttpResponse interim, HttpServerRequest request) {
         if (request.version().equals(HttpVersion.HTTP_1_0)) {
             return;
         }
         FullHttpResponse copy = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, interim.status());
-        HopByHopHeaders hopByHopHeaders = HopByHopHeaders.of(interim.headers().getAll(HttpHeaderNames.CONNECTION));
+        HopByHopHeaders hopByHop = HopByHopHeaders.of(interim.headers().getAll(HttpHeaderNames.CONNECTION));
         interim.headers().forEach(header -> {
-            if (!hopByHopHeaders.contains(header.getKey())) {
+            if (!hopByHop.contains(header.getKey())) {
                 copy.headers().add(header.getKey(), header.getValue());
             }
         });

@@ -14,11 +14,7 @@ public final class RefusedStreamDetector extends ChannelInboundHandlerAdapter {
 
     private final Runnable onRefused;
 
-    /**
-     * Creates the detector.
-     *
-     * @param onRefused runs before the request fails
-     */
+    /** @param onRefused runs before the request fails */
     public RefusedStreamDetector(Runnable onRefused) {
         this.onRefused = onRefused;
     }

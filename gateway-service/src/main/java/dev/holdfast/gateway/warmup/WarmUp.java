@@ -3,14 +3,13 @@ package dev.holdfast.gateway.warmup;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
+import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.forwarding.AdmissionFilter;
 import dev.holdfast.gateway.forwarding.AttemptRecorder;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.forwarding.ClusterWebFilter;
 import dev.holdfast.gateway.forwarding.ConnectionPool;
-import dev.holdfast.gateway.forwarding.ForwardedRequest;
 import dev.holdfast.gateway.forwarding.ForwardingFilter;
 import dev.holdfast.gateway.forwarding.NodeClient;
 import dev.holdfast.gateway.forwarding.NodeProbes;
@@ -69,22 +68,22 @@ public final class WarmUp implements SmartLifecycle {
     private final Duration maxDuration;
     private final GatewaySettings settings;
     private final NettyWriteResponseFilter responseWriter;
-    private final Clocks clocks;
+    private final InstantSource clock;
+    private final LongSupplier nanoClock;
     private volatile boolean running;
 
-    public record Clocks(InstantSource wall, LongSupplier nano) {}
-
-    /**
-     * Creates the warm-up.
-     *
-     * @param maxDuration time after which no further request starts; zero disables the warm-up
-     */
+    /** @param maxDuration time after which no further request starts; zero disables the warm-up */
     public WarmUp(
-            Duration maxDuration, GatewaySettings settings, NettyWriteResponseFilter responseWriter, Clocks clocks) {
+            Duration maxDuration,
+            GatewaySettings settings,
+            NettyWriteResponseFilter responseWriter,
+            InstantSource clock,
+            LongSupplier nanoClock) {
         this.maxDuration = maxDuration;
         this.settings = settings;
         this.responseWriter = responseWriter;
-        this.clocks = clocks;
+        this.clock = clock;
+        this.nanoClock = nanoClock;
     }
 
     /** Starts well before the web server, which opens the port. */
@@ -99,13 +98,13 @@ public final class WarmUp implements SmartLifecycle {
         if (maxDuration.isZero()) {
             return;
         }
-        long startedAt = clocks.nano().getAsLong();
+        long startedAt = nanoClock.getAsLong();
         try {
             long requests = run();
             log.info(
                     "Warm-up sent {} requests to simulated failing nodes in {} ms",
                     requests,
-                    Duration.ofNanos(clocks.nano().getAsLong() - startedAt).toMillis());
+                    Duration.ofNanos(nanoClock.getAsLong() - startedAt).toMillis());
         } catch (IOException | RuntimeException e) {
             log.warn("Warm-up failed; handling the first node failure will take longer", e);
         }
@@ -121,7 +120,7 @@ public final class WarmUp implements SmartLifecycle {
                         HttpClient.create(),
                         HoldfastJson.jsonMapper(),
                         new SimpleMeterRegistry(),
-                        clocks.nano())) {
+                        nanoClock)) {
             RoutingTableHolder table = new RoutingTableHolder();
             table.update(cluster.clusterState());
             DisposableServer gateway = HttpServer.create()
@@ -145,9 +144,9 @@ public final class WarmUp implements SmartLifecycle {
     }
 
     private long sendRequests(HttpClient client) {
-        long end = clocks.nano().getAsLong() + maxDuration.toNanos();
+        long end = nanoClock.getAsLong() + maxDuration.toNanos();
         Long responses = Flux.range(0, REQUESTS)
-                .takeWhile(number -> clocks.nano().getAsLong() - end < 0)
+                .takeWhile(number -> nanoClock.getAsLong() - end < 0)
                 .flatMap(number -> client.get().uri("/").response().onErrorComplete(), CLIENTS)
                 // Let the last requests finish, because an aborted response may leak a buffer.
                 .take(maxDuration.plus(TIMEOUT))
@@ -157,39 +156,24 @@ public final class WarmUp implements SmartLifecycle {
     }
 
     private ClusterWebFilter buildFilter(RoutingTableHolder table, HintSender hints, ConnectionPool pool) {
-        LongSupplier nanoClock = clocks.nano();
-        OutlierDetector outlierDetector = new OutlierDetector(clocks.wall(), nanoClock);
+
+        OutlierDetector outlierDetector = new OutlierDetector(clock, nanoClock);
         NodeStatsRegistry nodes = new NodeStatsRegistry(table, outlierDetector, node -> 0);
         GatewayMeters meters = new GatewayMeters(new SimpleMeterRegistry());
-        AttemptRecorder recorder = new AttemptRecorder(table, outlierDetector, hints, meters, clocks.wall(), nanoClock);
+        AttemptRecorder recorder = new AttemptRecorder(table, outlierDetector, hints, meters, clock, nanoClock);
         ProtocolClients clients = new ProtocolClients(pool, settings.upstream().connectTimeout());
-        RequestHeadersFilter headers = new RequestHeadersFilter(settings.parseTrustedProxies());
+        NodeClient client = new NodeClient(clients, new RequestHeadersFilter(settings.parseTrustedProxies()));
+        NodeProbes probes = new NodeProbes(clients, nanoClock);
         FilteringWebHandler filters = new FilteringWebHandler(
                 List.of(
                         new RequestLifecycleFilter(recorder, meters, nanoClock),
                         new AdmissionFilter(nanoClock),
                         responseWriter,
-                        new ForwardingFilter(
-                                table,
-                                nodes,
-                                recorder,
-                                new NodeClient(clients, headers),
-                                new NodeProbes(clients, nanoClock),
-                                meters,
-                                nanoClock)),
+                        new ForwardingFilter(table, nodes, recorder, client, probes, meters, nanoClock)),
                 true);
-        ClusterForwardingRegistry registry = new ClusterForwardingRegistry(
-                new ClusterLoadBalancer.BalancerContext(
-                        table,
-                        outlierDetector,
-                        nodes::of,
-                        ThreadLocalRandom::current,
-                        nanoClock,
-                        Optional.empty(),
-                        List::of),
-                nanoClock);
-        return new ClusterWebFilter(
-                filters, table, registry, new ForwardedRequest.Context(settings.limits(), nanoClock), List.of());
+        ClusterForwardingRegistry registry = new ClusterForwardingRegistry(new BalancerContext(
+                table, outlierDetector, nodes::of, ThreadLocalRandom::current, nanoClock, Optional.empty(), List::of));
+        return new ClusterWebFilter(filters, table, registry, settings.limits(), nanoClock, List.of());
     }
 
     @Override

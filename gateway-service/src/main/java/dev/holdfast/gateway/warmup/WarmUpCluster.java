@@ -9,6 +9,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
@@ -66,18 +68,8 @@ final class WarmUpCluster implements AutoCloseable {
         failing = startServer(this::sendFailure);
     }
 
-    private DisposableServer startServer(Handler handler) {
-        return HttpServer.create()
-                .host(LOOPBACK)
-                .port(0)
-                .handle(handler::handle)
-                .bindNow(TIMEOUT);
-    }
-
-    @FunctionalInterface
-    private interface Handler {
-
-        Publisher<Void> handle(HttpServerRequest request, HttpServerResponse response);
+    private DisposableServer startServer(BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> handler) {
+        return HttpServer.create().host(LOOPBACK).port(0).handle(handler).bindNow(TIMEOUT);
     }
 
     private Publisher<Void> sendFailure(HttpServerRequest request, HttpServerResponse response) {
@@ -98,7 +90,7 @@ final class WarmUpCluster implements AutoCloseable {
                 newNode("healthy", healthy.port()),
                 newNode("unreachable", ((InetSocketAddress) unreachable.getLocalAddress()).getPort()),
                 newNode("failing", failing.port()));
-        ClusterState.ClusterSnapshot snapshot = ClusterState.ClusterSnapshot.of(
+        ClusterSnapshot snapshot = ClusterSnapshot.of(
                 new Cluster(CLUSTER, SETTINGS, Revision.NONE),
                 nodes,
                 nodes.stream().map(node -> healthyVerdict(node.id())).toList(),

@@ -135,7 +135,9 @@ class BalancingTest {
                         new ZoneId("z" + i % 2),
                         new Endpoint("127.0.0.1", 1 + i),
                         weights.get(i),
-                        true))
+                        true,
+                        0,
+                        Map.of()))
                 .toList();
     }
 }

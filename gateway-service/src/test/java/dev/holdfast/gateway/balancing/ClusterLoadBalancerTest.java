@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,13 +85,13 @@ class ClusterLoadBalancerTest {
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         AttemptedNodes attempted = AttemptedNodes.NONE;
         for (String expected : List.of("a", "b", "c")) {
-            NodeRequest request = new NodeRequest(0, attempted, Map.of(), null, true);
+            NodeRequest request = newRequest(0, attempted, Map.of(), null);
             assertThat(balancer.hasUntried(request)).isTrue();
             SelectedNode picked = pick(balancer, request);
             assertThat(picked.getInstanceId()).isEqualTo(expected);
             attempted = attempted.with(picked.target());
         }
-        assertThat(balancer.hasUntried(new NodeRequest(0, attempted, Map.of(), null, true)))
+        assertThat(balancer.hasUntried(newRequest(0, attempted, Map.of(), null)))
                 .isFalse();
     }
 
@@ -187,11 +188,11 @@ class ClusterLoadBalancerTest {
         Node blue = TestClusters.node("a", 0, Map.of("version", "v1"), AdminState.ENABLED);
         Node green = TestClusters.node("b", 0, Map.of("version", "v2", "rack", "7"), AdminState.ENABLED);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
-        NodeRequest toGreen = new NodeRequest(0, AttemptedNodes.NONE, Map.of("version", "v2"), null, true);
+        NodeRequest toGreen = newRequest(0, AttemptedNodes.NONE, Map.of("version", "v2"), null);
         declare(Balancing.DEFAULT, List.of(blue, green), 2);
         assertThat(picks(balancer, toGreen)).containsOnlyKeys("b");
-        NodeRequest retry = new NodeRequest(
-                0, AttemptedNodes.NONE.with(pick(balancer, toGreen).target()), toGreen.labels(), null, true);
+        NodeRequest retry =
+                newRequest(0, AttemptedNodes.NONE.with(pick(balancer, toGreen).target()), toGreen.labels(), null);
         assertThat(balancer.hasUntried(retry)).isFalse();
 
         // All matching nodes are down, so panic mode applies to this subset only.
@@ -232,7 +233,7 @@ class ClusterLoadBalancerTest {
         declare(balancing, nodes, 2);
         assertThat(balancer.isPinnedTo(fromC, c)).isFalse();
         assertThat(picks(balancer, fromC)).containsOnlyKeys("a", "b");
-        assertThat(picks(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), "unknown token", true)))
+        assertThat(picks(balancer, newRequest(0, AttemptedNodes.NONE, Map.of(), "unknown token")))
                 .containsOnlyKeys("a", "b");
     }
 
@@ -307,7 +308,7 @@ class ClusterLoadBalancerTest {
         declare(Balancing.DEFAULT, nodes, 2);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         assertThat(picks(balancer)).containsOnlyKeys("old");
-        assertThat(picks(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of("release", "newest"), null, true)))
+        assertThat(picks(balancer, newRequest(0, AttemptedNodes.NONE, Map.of("release", "newest"), null)))
                 .containsOnlyKeys("new");
     }
 
@@ -401,12 +402,12 @@ class ClusterLoadBalancerTest {
                 TestClusters.in("us", node("us2", 0)));
         declare(balancing, nodes, 3);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
-        SelectedNode first = pick(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true));
+        SelectedNode first = pick(balancer, newRequest(0, AttemptedNodes.NONE, Map.of(), null));
         while (!first.getInstanceId().equals("us1")) {
-            first = pick(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true));
+            first = pick(balancer, newRequest(0, AttemptedNodes.NONE, Map.of(), null));
         }
         String session = SessionToken.of(CLUSTER, StickyCookie.Scope.REGION, first.target());
-        NodeRequest fromUs = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), session, true);
+        NodeRequest fromUs = newRequest(0, AttemptedNodes.NONE, Map.of(), session);
         assertThat(picks(balancer, fromUs)).containsOnlyKeys("us1", "us2");
         assertThat(balancer.isPinnedTo(fromUs, first.target()))
                 .as("any node of the region is acceptable")
@@ -474,7 +475,7 @@ class ClusterLoadBalancerTest {
         Map<String, Integer> picks = new HashMap<>();
         for (long key = 0; key < PICKS; key++) {
             picks.merge(
-                    pick(balancer, new NodeRequest(key, AttemptedNodes.NONE, Map.of(), null, true))
+                    pick(balancer, newRequest(key, AttemptedNodes.NONE, Map.of(), null))
                             .getInstanceId(),
                     1,
                     Integer::sum);
@@ -494,5 +495,10 @@ class ClusterLoadBalancerTest {
         Response<ServiceInstance> response =
                 balancer.choose(new DefaultRequest<>(request)).blockOptional().orElseThrow();
         return (SelectedNode) Objects.requireNonNull(response.getServer());
+    }
+
+    private static NodeRequest newRequest(
+            long key, AttemptedNodes attempted, Map<String, String> labels, @Nullable String session) {
+        return new NodeRequest(key, attempted, labels, session, true, null, null);
     }
 }

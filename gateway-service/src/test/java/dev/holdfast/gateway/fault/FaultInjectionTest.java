@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutingTable;
+import dev.holdfast.gateway.stage.StageClocks;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
@@ -37,7 +38,7 @@ class FaultInjectionTest {
     private long nano;
     private int percentile;
     private final FaultInjection faults = new FaultInjection(
-            new FaultInjection.Clocks(() -> wall, () -> nano, Schedulers.immediate()),
+            new StageClocks(() -> wall, () -> nano, Schedulers.immediate()),
             () -> percentile,
             new SimpleMeterRegistry());
 

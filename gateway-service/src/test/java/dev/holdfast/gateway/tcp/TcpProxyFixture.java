@@ -37,7 +37,9 @@ final class TcpProxyFixture implements AutoCloseable {
         proxy = new TcpProxy(
                 new TcpSettings("127.0.0.1", new TcpSettings.ProxyProtocol(trusted, Duration.ofSeconds(2))),
                 reservedPorts,
-                new TcpProxy.Dependencies(meters, connectFailures::add, () -> System.nanoTime() + clockOffset.get()),
+                meters,
+                connectFailures::add,
+                () -> System.nanoTime() + clockOffset.get(),
                 connectorDecorator);
     }
 

@@ -23,6 +23,7 @@ import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity.HeaderSpec;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
+import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.core.OAuth2TokenIntrospectionClaimNames;
 import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
 import org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenIntrospector;
@@ -50,6 +51,20 @@ public class AccessConfiguration {
             + " img-src 'self' data:; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none';"
             + " frame-ancestors 'none'";
 
+    /** Static resources that are served without a token. */
+    private static final String[] PUBLIC_PATHS = {
+        "/",
+        "/index.html",
+        "/status.css",
+        "/status.js",
+        "/primaries.js",
+        "/regions.js",
+        "/favicon.svg",
+        "/favicon.ico",
+        "/swagger-ui.html",
+        "/swagger-ui/**"
+    };
+
     @Bean
     TokenDirectory tokenDirectory(AccessSettings settings) {
         return new TokenDirectory(settings);
@@ -60,15 +75,15 @@ public class AccessConfiguration {
         return token -> Mono.justOrEmpty(tokens.lookup(token))
                 .map(AccessConfiguration::toPrincipal)
                 .switchIfEmpty(Mono.error(() -> new BadOpaqueTokenException("unknown token")))
-                .cast(org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal.class);
+                .cast(OAuth2AuthenticatedPrincipal.class);
     }
 
     @Bean
-    SecurityWebFilterChain controlPort(ServerHttpSecurity http, ProblemWriter problemWriter) {
-        ServerAuthenticationEntryPoint unauthenticated = unauthenticatedEntryPoint(problemWriter);
-        ServerAccessDeniedHandler forbidden = accessDeniedHandler(problemWriter);
+    SecurityWebFilterChain controlPort(ServerHttpSecurity http, ProblemWriter problems) {
+        ServerAuthenticationEntryPoint unauthenticated = unauthenticatedEntryPoint(problems);
+        ServerAccessDeniedHandler forbidden = accessDeniedHandler(problems);
         return http.authorizeExchange(exchanges -> exchanges
-                        .pathMatchers(HttpMethod.GET, PublicPages.PATHS)
+                        .pathMatchers(HttpMethod.GET, PUBLIC_PATHS)
                         .permitAll()
                         .anyExchange()
                         .access(byRequiredScope()))
@@ -109,18 +124,15 @@ public class AccessConfiguration {
         return request.getPath().pathWithinApplication().value();
     }
 
-    private static ServerAuthenticationEntryPoint unauthenticatedEntryPoint(ProblemWriter problemWriter) {
+    private static ServerAuthenticationEntryPoint unauthenticatedEntryPoint(ProblemWriter problems) {
         return (exchange, failure) -> {
             exchange.getResponse().getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
-            return problemWriter.write(
-                    exchange,
-                    ProblemCode.UNAUTHENTICATED,
-                    "Send a valid token in the header \"Authorization: Bearer TOKEN\".",
-                    List.of());
+            String detail = "Send a valid token in the header \"Authorization: Bearer TOKEN\".";
+            return problems.write(exchange, ProblemCode.UNAUTHENTICATED, detail, List.of());
         };
     }
 
-    private static ServerAccessDeniedHandler accessDeniedHandler(ProblemWriter problemWriter) {
+    private static ServerAccessDeniedHandler accessDeniedHandler(ProblemWriter problems) {
         return (exchange, denied) -> {
             ServerHttpRequest request = exchange.getRequest();
             String scope = RequiredScope.of(request.getMethod().name(), path(request))
@@ -128,7 +140,7 @@ public class AccessConfiguration {
                     .id();
             String detail = "%s %s requires a token with the %s scope."
                     .formatted(request.getMethod(), request.getPath().value(), scope);
-            return problemWriter.write(exchange, ProblemCode.FORBIDDEN, detail, List.of());
+            return problems.write(exchange, ProblemCode.FORBIDDEN, detail, List.of());
         };
     }
 

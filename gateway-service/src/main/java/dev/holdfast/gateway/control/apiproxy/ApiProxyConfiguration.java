@@ -7,6 +7,7 @@ import dev.holdfast.model.network.Endpoint;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.gateway.config.HttpClientCustomizer;
 import org.springframework.cloud.gateway.route.Route;
@@ -43,12 +44,13 @@ public class ApiProxyConfiguration {
         return Route.async()
                 .id(upstream.service())
                 .uri("http://" + upstream.service())
-                .predicate(exchange -> UpstreamService.forPath(exchange.getRequest()
-                                .getPath()
-                                .pathWithinApplication()
-                                .value())
-                        .filter(upstream::equals)
-                        .isPresent())
+                .predicate(exchange -> {
+                    String path = exchange.getRequest()
+                            .getPath()
+                            .pathWithinApplication()
+                            .value();
+                    return UpstreamService.forPath(path).equals(Optional.of(upstream));
+                })
                 .filter(new RequestLimitsFilter(upstream, settings, shutdown))
                 .filter(new ReplicaRetryFilter(
                         upstream,

@@ -31,11 +31,7 @@ final class RequestLimitsFilter implements GatewayFilter, Ordered {
     private final ApiProxySettings settings;
     private final Mono<Void> closing;
 
-    /**
-     * Creates the filter for one service.
-     *
-     * @param closing ends streams, so that shutdown does not wait for their clients to disconnect
-     */
+    /** @param closing ends streams, so that shutdown does not wait for their clients to disconnect */
     RequestLimitsFilter(UpstreamService upstream, ApiProxySettings settings, Mono<Void> closing) {
         this.upstream = upstream;
         this.settings = settings;

@@ -6,9 +6,9 @@ import java.util.Set;
 
 /** A service behind the API proxy. */
 public enum UpstreamService {
-    REGION("region-service"),
-    HEALTH("health-service"),
-    FAILOVER("failover-service");
+    REGION("region-service", ServiceId.REGION),
+    HEALTH("health-service", ServiceId.HEALTH),
+    FAILOVER("failover-service", ServiceId.FAILOVER);
 
     private static final String API = "/api/v1/";
 
@@ -31,9 +31,11 @@ public enum UpstreamService {
     private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");
 
     private final String service;
+    private final ServiceId serviceId;
 
-    UpstreamService(String service) {
+    UpstreamService(String service, ServiceId serviceId) {
         this.service = service;
+        this.serviceId = serviceId;
     }
 
     /** Returns the service name that is used in logs and API documents. */
@@ -42,11 +44,7 @@ public enum UpstreamService {
     }
 
     ServiceId serviceId() {
-        return switch (this) {
-            case REGION -> ServiceId.REGION;
-            case HEALTH -> ServiceId.HEALTH;
-            case FAILOVER -> ServiceId.FAILOVER;
-        };
+        return serviceId;
     }
 
     /** Returns the service that handles {@code path}, which may be a template, or empty if there is none. */

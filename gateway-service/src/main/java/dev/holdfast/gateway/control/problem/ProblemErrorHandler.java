@@ -16,10 +16,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.ServerWebInputException;
 import reactor.core.publisher.Mono;
 
-/**
- * Converts exceptions to problem responses. An unexpected exception is logged, and the client gets only a generic
- * message.
- */
+/** Converts exceptions to problem responses. An unexpected one is logged, and the client gets a generic message. */
 final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
 
     private static final Logger log = LoggerFactory.getLogger(ProblemErrorHandler.class);
@@ -59,11 +56,8 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
             ServerHttpRequest request = exchange.getRequest();
             log.error("{} {} failed", request.getMethod(), request.getPath().value(), failure);
         }
-        return problemWriter.write(
-                exchange,
-                ProblemCode.INTERNAL_ERROR,
-                "An unexpected error occurred. Search the service log for the trace ID.",
-                List.of());
+        String detail = "An unexpected error occurred. Search the service log for the trace ID.";
+        return problemWriter.write(exchange, ProblemCode.INTERNAL_ERROR, detail, List.of());
     }
 
     private static ProblemException invalidParameterProblem(

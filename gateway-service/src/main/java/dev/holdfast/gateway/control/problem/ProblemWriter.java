@@ -25,10 +25,7 @@ public final class ProblemWriter {
         this.mapper = mapper;
     }
 
-    /**
-     * Completes the exchange with a problem response. Existing response headers are preserved, except for content
-     * headers.
-     */
+    /** Completes the exchange with a problem response. Preserves existing headers, except for content headers. */
     public Mono<Void> write(ServerWebExchange exchange, ProblemType code, String detail, List<FieldError> errors) {
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(code.status()));

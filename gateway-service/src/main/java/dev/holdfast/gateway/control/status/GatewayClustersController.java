@@ -2,6 +2,7 @@ package dev.holdfast.gateway.control.status;
 
 import dev.holdfast.api.gateway.GatewayClusterView;
 import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.GatewayTrafficView.Distance;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -13,6 +14,7 @@ import dev.holdfast.gateway.overload.AdmissionController;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.traffic.Limits;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -42,24 +44,20 @@ final class GatewayClustersController {
      */
     record GatewayLocation(boolean global, Optional<RegionId> region, RegionLatencyMonitor monitor) {
 
-        private List<GatewayTrafficView.Distance> regionLatencies() {
+        private List<Distance> regionLatencies() {
             return monitor.latencies().entrySet().stream()
-                    .map(region -> new GatewayTrafficView.Distance(
+                    .map(region -> new Distance(
                             region.getKey(),
                             region.getValue()
                                     .time()
                                     .filter(_ -> region.getValue().isReachable()),
                             100 * region.getValue().loss()))
-                    .sorted(Comparator.comparing(GatewayTrafficView.Distance::region))
+                    .sorted(Comparator.comparing(Distance::region))
                     .toList();
         }
     }
 
-    /**
-     * Creates the controller.
-     *
-     * @param state supplies the state that this gateway uses for routing
-     */
+    /** @param state supplies the state that this gateway uses for routing */
     GatewayClustersController(
             Supplier<ClusterState> state,
             NodeActivity activity,
@@ -87,14 +85,14 @@ final class GatewayClustersController {
     @GetMapping("/api/v1/gateway/clusters/{id}")
     @Operation(operationId = "getClusterConcurrency", summary = "Get cluster concurrency")
     GatewayClusterView cluster(@PathVariable ClusterId id) {
-        ClusterState.ClusterSnapshot clusterSnapshot = state.get().clusters().get(id);
-        if (clusterSnapshot == null) {
+        ClusterSnapshot snapshot = state.get().clusters().get(id);
+        if (snapshot == null) {
             throw new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist.");
         }
-        int outstanding = clusterSnapshot.nodes().stream()
+        int outstanding = snapshot.nodes().stream()
                 .mapToInt(node -> activity.nodeView(node.id()).outstanding())
                 .sum();
-        Limits limits = clusterSnapshot.cluster().settings().limits();
+        Limits limits = snapshot.cluster().settings().limits();
         AdmissionController admission = registry.admission(id);
         return new GatewayClusterView(
                 id,

@@ -50,7 +50,7 @@ final class GatewayNodesController implements GatewayNodesApi {
                     ProblemCode.VALIDATION_FAILED, "limit", "must be between 1 and " + Page.MAX_LIMIT);
         }
         List<NodeId> ids = state.get().clusters().values().stream()
-                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
+                .flatMap(snapshot -> snapshot.nodes().stream())
                 .map(Node::id)
                 .filter(id -> after.isEmpty() || id.compareTo(after.get()) > 0)
                 .sorted()

@@ -8,7 +8,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,8 @@ import java.util.Optional;
  *
  * @param since when the phase began
  * @param phaseDescription a human-readable description of the phase
- * @param guaranteed the standbys, and how many of them, that are guaranteed to have every acknowledged write; empty if the
- *     cluster is not PostgreSQL
+ * @param guaranteed the standbys, and how many of them, that are guaranteed to have every acknowledged write; empty if
+ *     the cluster is not PostgreSQL
  * @param blocked why failover is blocked although the primary may be down
  * @param paused the pause of this cluster, regardless of the global pause
  * @param scheduled the scheduled switchover
@@ -52,9 +52,9 @@ record PrimaryStatus(
     }
 
     /** Returns empty if the cluster has no primary yet, or is not active-passive. */
-    static Optional<PrimaryStatus> of(ClusterState.ClusterSnapshot clusterSnapshot) {
-        boolean postgresql = clusterSnapshot.cluster().settings().postgresql().isPresent();
-        return clusterSnapshot.primary().map(stored -> of(stored, postgresql));
+    static Optional<PrimaryStatus> of(ClusterSnapshot snapshot) {
+        boolean postgresql = snapshot.cluster().settings().postgresql().isPresent();
+        return snapshot.primary().map(stored -> of(stored, postgresql));
     }
 
     private static PrimaryStatus of(ClusterPrimary stored, boolean postgresql) {

@@ -4,7 +4,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.ClusterSpares.Activation;
 import dev.holdfast.model.replication.PendingSpareWork.Takeover;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Redundancy;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +26,12 @@ record SparesStatus(
         Optional<ClusterPrimary.Pause> paused) {
 
     /** Returns empty if the cluster is not N+1. */
-    static Optional<SparesStatus> of(ClusterState.ClusterSnapshot clusterSnapshot) {
-        if (clusterSnapshot.cluster().settings().redundancy() != Redundancy.N_PLUS_ONE) {
+    static Optional<SparesStatus> of(ClusterSnapshot snapshot) {
+        if (snapshot.cluster().settings().redundancy() != Redundancy.N_PLUS_ONE) {
             return Optional.empty();
         }
-        ClusterSpares spares = clusterSnapshot
-                .spares()
-                .orElse(ClusterSpares.none(clusterSnapshot.cluster().id()));
+        ClusterSpares spares =
+                snapshot.spares().orElse(ClusterSpares.none(snapshot.cluster().id()));
         return Optional.of(new SparesStatus(
                 spares.epoch(),
                 spares.shortfall(),

@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.control.status;
 
 import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.control.status.GatewayClustersController.GatewayLocation;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
@@ -51,7 +52,6 @@ public class StatusConfiguration {
                 () -> role.routingState(feed.state()),
                 activity,
                 registry,
-                new GatewayClustersController.GatewayLocation(
-                        role.isGlobal(), locality.locality().map(Locality::region), monitor));
+                new GatewayLocation(role.isGlobal(), locality.locality().map(Locality::region), monitor));
     }
 }

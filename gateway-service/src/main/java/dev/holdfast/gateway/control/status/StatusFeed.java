@@ -35,11 +35,7 @@ final class StatusFeed {
     private final Mono<Void> closing;
     private final Flux<Event> events;
 
-    /**
-     * Creates the feed.
-     *
-     * @param closing ends all streams, so that shutdown does not wait for subscribers to disconnect
-     */
+    /** @param closing ends all streams, so that shutdown does not wait for subscribers to disconnect */
     StatusFeed(Supplier<StatusView> status, JsonMapper mapper, Mono<Void> closing) {
         this.status = status;
         this.mapper = mapper;

@@ -12,6 +12,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
@@ -43,13 +44,8 @@ final class StatusProjection {
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         List<ClusterStatus> clusters = state.clusters().values().stream()
-                .sorted(Comparator.comparing(
-                        clusterSnapshot -> clusterSnapshot.cluster().id()))
-                .map(clusterSnapshot -> clusterStatus(
-                        clusterSnapshot,
-                        state.unavailableDependencyOf(clusterSnapshot.cluster().id()),
-                        activity,
-                        inPanic))
+                .sorted(Comparator.comparing(snapshot -> snapshot.cluster().id()))
+                .map(snapshot -> clusterStatus(state, snapshot, activity, inPanic))
                 .toList();
         List<NodeStatus> nodes =
                 clusters.stream().flatMap(cluster -> cluster.members().stream()).toList();
@@ -79,33 +75,33 @@ final class StatusProjection {
     }
 
     private static ClusterStatus clusterStatus(
-            ClusterState.ClusterSnapshot clusterSnapshot,
-            Optional<ClusterId> lostDependency,
+            ClusterState state,
+            ClusterSnapshot snapshot,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
-        boolean panic = inPanic.test(clusterSnapshot.cluster().id());
-        List<NodeStatus> nodes = clusterSnapshot.nodes().stream()
-                .map(node -> nodeStatus(node, clusterSnapshot, activity.apply(node.id()), panic))
+        ClusterId id = snapshot.cluster().id();
+        boolean panic = inPanic.test(id);
+        List<NodeStatus> nodes = snapshot.nodes().stream()
+                .map(node -> nodeStatus(node, snapshot, activity.apply(node.id()), panic))
                 .toList();
         return new ClusterStatus(
-                clusterSnapshot.cluster().id(),
+                id,
                 nodes.size(),
                 count(nodes, node -> node.health() == HealthStatus.HEALTHY),
                 count(nodes, NodeStatus::takesTraffic),
                 panic,
-                PrimaryStatus.of(clusterSnapshot),
-                SparesStatus.of(clusterSnapshot),
-                clusterSnapshot.traffic().flatMap(ClusterTraffic::fault),
-                lostDependency,
+                PrimaryStatus.of(snapshot),
+                SparesStatus.of(snapshot),
+                snapshot.traffic().flatMap(ClusterTraffic::fault),
+                state.unavailableDependencyOf(id),
                 nodes);
     }
 
-    private static NodeStatus nodeStatus(
-            Node node, ClusterState.ClusterSnapshot clusterSnapshot, GatewayNodeView routing, boolean panic) {
-        Optional<NodeHealth> health = clusterSnapshot.healthOf(node.id());
-        NodePhase phase = node.phase(clusterSnapshot.cluster().settings(), health);
-        boolean serves = !clusterSnapshot.isBlockedByRoutingControl(node)
-                && !clusterSnapshot.isInactiveSpare(node)
+    private static NodeStatus nodeStatus(Node node, ClusterSnapshot snapshot, GatewayNodeView routing, boolean panic) {
+        Optional<NodeHealth> health = snapshot.healthOf(node.id());
+        NodePhase phase = node.phase(snapshot.cluster().settings(), health);
+        boolean serves = !snapshot.isBlockedByRoutingControl(node)
+                && !snapshot.isInactiveSpare(node)
                 && node.adminState() == AdminState.ENABLED
                 && node.weight() > 0
                 && phase == NodePhase.SERVING;
@@ -118,7 +114,7 @@ final class StatusProjection {
                 node.zone(),
                 node.address(),
                 node.weight(),
-                clusterSnapshot.roleOf(node.id()),
+                snapshot.roleOf(node.id()),
                 node.adminState(),
                 phase,
                 health.map(NodeHealth::status).orElse(HealthStatus.UNKNOWN),

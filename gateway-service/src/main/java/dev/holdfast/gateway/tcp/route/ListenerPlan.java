@@ -3,6 +3,7 @@ package dev.holdfast.gateway.tcp.route;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.PostgresSettings.Listeners;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,10 +36,10 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
     public static ListenerPlan of(ClusterState state, Set<Integer> reservedPorts) {
         Map<Integer, ListenerId> ports = new HashMap<>();
         List<UnservedListener> unserved = new ArrayList<>();
-        new TreeMap<>(state.clusters()).forEach((cluster, clusterSnapshot) -> {
+        new TreeMap<>(state.clusters()).forEach((cluster, snapshot) -> {
             for (ListenerKind kind : ListenerKind.values()) {
                 ListenerId id = new ListenerId(cluster, kind);
-                kind.portIn(declaredListeners(clusterSnapshot)).ifPresent(port -> {
+                kind.portIn(declaredListeners(snapshot)).ifPresent(port -> {
                     ListenerId other = ports.get(port);
                     if (reservedPorts.contains(port)) {
                         unserved.add(new UnservedListener(id, port, "the port is reserved by the gateway"));
@@ -54,9 +55,8 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
     }
 
     /** Returns the declared listeners, or {@link Listeners#NONE} if the cluster is not PostgreSQL. */
-    public static Listeners declaredListeners(ClusterState.ClusterSnapshot clusterSnapshot) {
-        return clusterSnapshot
-                .cluster()
+    public static Listeners declaredListeners(ClusterSnapshot snapshot) {
+        return snapshot.cluster()
                 .settings()
                 .postgresql()
                 .map(PostgresSettings::listeners)

@@ -4,7 +4,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.util.List;
 import java.util.Optional;
@@ -39,45 +39,39 @@ public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRo
      *
      * @param withinLag nodes whose agents report that they are within the lag limit
      */
-    public static ReadOnlyRoute of(
-            ClusterState.ClusterSnapshot clusterSnapshot, TrackedPrimary trackedPrimary, Set<NodeId> withinLag) {
-        return trackedPrimary
-                .record()
-                .map(record -> {
-                    List<Node> eligible = eligibleStandbys(clusterSnapshot, record);
-                    List<Node> ready = eligible.stream()
-                            .filter(node -> clusterSnapshot.couldTakeTraffic(node) && withinLag.contains(node.id()))
-                            .toList();
-                    boolean allOff = ready.stream().allMatch(clusterSnapshot::isInDisabledRegion);
-                    return new ReadOnlyRoute(
-                            record.fencingToken().epoch(),
-                            eligible.stream()
-                                    .map(node -> new Standby(
-                                            TcpTarget.of(node),
-                                            clusterSnapshot.effectiveWeight(node),
-                                            ready.contains(node)
-                                                    && (allOff || !clusterSnapshot.isInDisabledRegion(node))))
-                                    .toList());
-                })
-                .orElse(UNKNOWN);
+    public static ReadOnlyRoute of(ClusterSnapshot snapshot, TrackedPrimary tracked, Set<NodeId> withinLag) {
+        if (tracked.record().isEmpty()) {
+            return UNKNOWN;
+        }
+        PrimaryRecord record = tracked.record().get();
+        List<Node> eligible = eligibleStandbys(snapshot, record);
+        List<Node> ready = eligible.stream()
+                .filter(node -> snapshot.couldTakeTraffic(node) && withinLag.contains(node.id()))
+                .toList();
+        boolean allOff = ready.stream().allMatch(snapshot::isInDisabledRegion);
+        List<Standby> standbys = eligible.stream()
+                .map(node -> new Standby(
+                        TcpTarget.of(node),
+                        snapshot.effectiveWeight(node),
+                        ready.contains(node) && (allOff || !snapshot.isInDisabledRegion(node))))
+                .toList();
+        return new ReadOnlyRoute(record.fencingToken().epoch(), standbys);
     }
 
     /** Returns the standbys that would accept new connections if their agents report an acceptable lag. */
-    public static List<Node> standbysToProbe(
-            ClusterState.ClusterSnapshot clusterSnapshot, TrackedPrimary trackedPrimary) {
-        return trackedPrimary.record().stream()
-                .flatMap(record -> eligibleStandbys(clusterSnapshot, record).stream())
-                .filter(node -> clusterSnapshot.couldTakeTraffic(node)
+    public static List<Node> standbysToProbe(ClusterSnapshot snapshot, TrackedPrimary tracked) {
+        return tracked.record().stream()
+                .flatMap(record -> eligibleStandbys(snapshot, record).stream())
+                .filter(node -> snapshot.couldTakeTraffic(node)
                         && node.failover().agent().isPresent())
                 .toList();
     }
 
-    private static List<Node> eligibleStandbys(ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record) {
-        return clusterSnapshot.nodes().stream()
+    private static List<Node> eligibleStandbys(ClusterSnapshot snapshot, PrimaryRecord record) {
+        return snapshot.nodes().stream()
                 .filter(node -> !node.id().equals(record.primaryState().primary())
                         && !record.pendingReinit().contains(node.id())
-                        && clusterSnapshot
-                                .healthOf(node.id())
+                        && snapshot.healthOf(node.id())
                                 .filter(NodeHealth::routable)
                                 .isPresent())
                 .toList();

@@ -3,7 +3,7 @@ package dev.holdfast.gateway.tcp.route;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.util.Optional;
 import java.util.Set;
@@ -35,17 +35,14 @@ public record ReadWriteRoute(
     public static final ReadWriteRoute UNKNOWN =
             new ReadWriteRoute(0, Optional.empty(), PrimaryAvailability.UNCONFIRMED, Optional.empty());
 
-    public static ReadWriteRoute of(ClusterState.ClusterSnapshot clusterSnapshot, TrackedPrimary trackedPrimary) {
-        return trackedPrimary
-                .record()
-                .map(record -> of(clusterSnapshot, record))
-                .orElse(UNKNOWN);
+    public static ReadWriteRoute of(ClusterSnapshot snapshot, TrackedPrimary tracked) {
+        return tracked.record().map(record -> of(snapshot, record)).orElse(UNKNOWN);
     }
 
-    private static ReadWriteRoute of(ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record) {
+    private static ReadWriteRoute of(ClusterSnapshot snapshot, PrimaryRecord record) {
         NodeId primary = record.primaryState().primary();
-        Optional<Node> node = clusterSnapshot.nodes().stream()
-                .filter((Node member) -> member.id().equals(primary))
+        Optional<Node> node = snapshot.nodes().stream()
+                .filter(member -> member.id().equals(primary))
                 .findFirst();
         return new ReadWriteRoute(
                 record.fencingToken().epoch(),

@@ -23,10 +23,7 @@ public sealed interface TcpRoute permits ReadWriteRoute, ReadOnlyRoute {
      */
     Optional<TcpTarget> choose(Set<TcpTarget> tried, ToIntFunction<TcpTarget> open, int turn);
 
-    /**
-     * Returns the agent that reports whether the single target accepts clients. Empty if there are several targets or
-     * no agent.
-     */
+    /** Returns the agent that reports whether the target accepts clients; empty with no agent or several targets. */
     Optional<Endpoint> agent();
 
     /**

@@ -4,10 +4,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
 
-/**
- * A node and its current address. The same node at another address is a different target, because it may be a different
- * server.
- */
+/** A node and its current address. Another address is a different target, because it may be a different server. */
 public record TcpTarget(NodeId node, Endpoint address) {
 
     public static TcpTarget of(Node node) {
