@@ -23,7 +23,7 @@ import reactor.netty.resources.LoopResources;
 public final class TestNode implements AutoCloseable {
 
     /** Handles the node's requests. */
-    interface Behavior extends BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> {}
+    public interface Behavior extends BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> {}
 
     /** Dedicated threads, because stopping a gateway disposes of the event loops that the whole JVM shares. */
     private static final LoopResources THREADS = LoopResources.create("test-node", 2, true);

@@ -221,12 +221,11 @@ class ClusterLoadBalancerTest {
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         List<Node> nodes = List.of(node("a", 0), node("b", 0), node("c", 0));
         declare(balancing, nodes, 3);
-        NodeRequest fromC = new NodeRequest(
+        NodeRequest fromC = newRequest(
                 0,
                 AttemptedNodes.NONE,
                 Map.of(),
-                SessionToken.of(CLUSTER, nodes.getLast().id()),
-                true);
+                SessionToken.of(CLUSTER, nodes.getLast().id()));
         assertThat(picks(balancer, fromC)).containsOnlyKeys("c");
         Target c = pick(balancer, fromC).target();
         assertThat(balancer.isPinnedTo(fromC, c)).isTrue();
