@@ -124,7 +124,7 @@ public final class Quickstart {
         }
         requireBuilt(home);
         data.requireTopology(layout.launchCommand());
-        QuickstartStack quickstartStack = new QuickstartStack(
+        QuickstartStack stack = new QuickstartStack(
                 home,
                 data,
                 ports,
@@ -133,11 +133,11 @@ public final class Quickstart {
                 () -> UUID.randomUUID().toString(),
                 System::nanoTime,
                 progress);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(quickstartStack, progress), "stop"));
-        quickstartStack.start(!noCaches);
-        System.out.println(quickstartStack.readyLine());
-        System.out.println(quickstartStack.examples());
-        quickstartStack.prepareNextStart();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stack, progress), "stop"));
+        stack.start(!noCaches);
+        System.out.println(stack.readyLine());
+        System.out.println(stack.examples());
+        stack.prepareNextStart();
         return -1;
     }
 
@@ -149,11 +149,11 @@ public final class Quickstart {
         }
     }
 
-    private void stop(QuickstartStack quickstartStack, ProgressPrinter progress) {
+    private void stop(QuickstartStack stack, ProgressPrinter progress) {
         // Read first, because stopping makes a startup that is still in progress fail.
         int result = exitCode.get();
         try {
-            quickstartStack.stop();
+            stack.stop();
             progress.print("stopped");
         } catch (IOException e) {
             progress.print("could not stop everything: " + describe(e));

@@ -60,12 +60,7 @@ final class QuickstartStack {
     private @Nullable CompactRuntime compactRuntime;
     private volatile boolean stopping;
 
-    /**
-     * Creates the stack without starting it.
-     *
-     * @param newSecret generates tokens and passwords
-     * @param newKey generates idempotency keys
-     */
+    /** {@code newSecret} generates tokens and passwords, and {@code newKey} idempotency keys. */
     QuickstartStack(
             Path home,
             DataDirectory data,
@@ -100,11 +95,7 @@ final class QuickstartStack {
                 .toList();
     }
 
-    /**
-     * Starts everything, and returns when every sample node responds through the gateway.
-     *
-     * @param useCaches whether startup caches are used and created
-     */
+    /** Starts everything, and returns when every sample node responds through the gateway. */
     void start(boolean useCaches) throws IOException, InterruptedException, SQLException, ProcessFailedException {
         progress.print("preparing PostgreSQL in " + data.root());
         EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
@@ -172,12 +163,8 @@ final class QuickstartStack {
     private void startRegions(ControlApiClient api, DatabaseCluster database, Path jar)
             throws IOException, InterruptedException {
         progress.print("declaring the regions " + String.join(" and ", layout.regionNames()));
-        SampleRegions regions = new SampleRegions(
-                api,
-                layout,
-                ports,
-                new SampleRegions.Release(RestartHookServer.artifactUrl(ports.restartHook()), Digest.of(jar)),
-                nanoClock);
+        URI artifactUrl = RestartHookServer.artifactUrl(ports.restartHook());
+        SampleRegions regions = new SampleRegions(api, layout, ports, artifactUrl, Digest.of(jar), nanoClock);
         regions.declare();
         if (layout.database()) {
             database.declare();
@@ -192,13 +179,7 @@ final class QuickstartStack {
                 layout.database()
                         ? "declaring the clusters \"sample\" and \"db\""
                         : "declaring the cluster \"sample\"");
-        SampleCluster sample = new SampleCluster(
-                api,
-                client,
-                ports,
-                new SampleCluster.Hook(
-                        RestartHookServer.url(ports.restartHook()), RestartHookServer.authorizationHeader(hookToken)),
-                nanoClock);
+        SampleCluster sample = new SampleCluster(api, client, ports, hookToken, nanoClock);
         sample.declare(layout.sampleNodeCount());
         if (layout.database()) {
             database.declare();

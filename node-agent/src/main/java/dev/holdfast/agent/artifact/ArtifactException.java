@@ -1,8 +1,6 @@
 package dev.holdfast.agent.artifact;
 
-/**
- * Thrown when an artifact cannot be fetched. The message tells an operator which artifact and why. A retry may succeed.
- */
+/** Thrown when an artifact cannot be fetched. The message names the artifact and the cause. A retry may succeed. */
 public final class ArtifactException extends Exception {
 
     private static final long serialVersionUID = 1L;

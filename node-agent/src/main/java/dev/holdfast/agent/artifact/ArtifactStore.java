@@ -20,9 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Caches artifacts in a directory, named by digest. A file with its final name is complete. Instances share the files.
- */
+/** Caches artifacts by digest, in files that instances share. A file with its final name is complete. */
 public final class ArtifactStore {
 
     private static final String TEMP_SUFFIX = ".draft";
@@ -36,11 +34,7 @@ public final class ArtifactStore {
     /** One lock per digest, so that an artifact is never downloaded twice concurrently. */
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
-    /**
-     * Opens the store and deletes the temporary files that a killed agent left behind.
-     *
-     * @param directory used only by this store
-     */
+    /** Opens the store, which owns the directory, and deletes the temporary files of a killed agent. */
     public ArtifactStore(Path directory, HttpDownloader downloader) throws IOException {
         this.directory = directory;
         this.downloader = downloader;
@@ -57,10 +51,7 @@ public final class ArtifactStore {
         return Optional.of(directory.resolve(artifact.sha256())).filter(Files::exists);
     }
 
-    /**
-     * Returns the artifact's file, and downloads it first if necessary. An interrupt cancels the download and deletes
-     * the partial file.
-     */
+    /** Returns the artifact's file, downloading it if necessary. An interrupt cancels and discards the download. */
     public Path fetch(Artifact artifact) throws ArtifactException, InterruptedException {
         ReentrantLock lock = locks.computeIfAbsent(artifact.sha256(), _ -> new ReentrantLock());
         lock.lockInterruptibly();
@@ -92,11 +83,7 @@ public final class ArtifactStore {
         }
     }
 
-    /**
-     * Deletes unused artifacts.
-     *
-     * @param isNeeded called with the digest of each artifact immediately before it would be deleted
-     */
+    /** Deletes unused artifacts. Each digest is tested immediately before its file would be deleted. */
     public void deleteUnless(Predicate<String> isNeeded) throws IOException {
         for (Path file : files()) {
             if (!fileName(file).endsWith(TEMP_SUFFIX) && !isNeeded.test(fileName(file))) {

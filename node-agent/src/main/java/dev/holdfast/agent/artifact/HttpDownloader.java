@@ -29,9 +29,7 @@ public record HttpDownloader(long maximumSize, Duration timeout) {
 
     private static final int OK = 200;
 
-    /**
-     * Downloads the URL to the file. Follows redirects, except from HTTPS to HTTP. A failure may leave a partial file.
-     */
+    /** Downloads the URL. Follows redirects, except from HTTPS to HTTP. A failure may leave a partial file. */
     void download(Path file, URI url) throws ArtifactException, InterruptedException {
         // Each download has its own client, so that shutting it down aborts a request that hangs.
         try (HttpClient http = HttpClient.newBuilder()

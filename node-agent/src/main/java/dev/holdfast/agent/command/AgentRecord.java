@@ -5,7 +5,9 @@ import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.SyncQuorum;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.function.Function;
@@ -50,10 +52,7 @@ public record AgentRecord(
                 .isPresent();
     }
 
-    /**
-     * Returns a copy with the command as the last one, in progress. A repeated command that was done remains done, and
-     * is checked again.
-     */
+    /** Returns a copy with this last command in progress. A repeat that was done stays done, and is rechecked. */
     AgentRecord withAccepted(AgentCommand command, Optional<RoleAssignment> newAssignment, Optional<Fenced> newFenced) {
         Optional<LastCommand> lastCommand = isDone(command)
                 ? last
@@ -92,9 +91,14 @@ public record AgentRecord(
         return withFenced(Optional.of(new Fenced(accepted.epoch(), reason)));
     }
 
-    /** Returns a copy that requires a lease since the epoch, or requires none if the epoch is empty. */
-    AgentRecord leasedIn(Optional<Long> epoch) {
-        return withLeasedIn(epoch);
+    /** Returns the address of a standby's upstream, or empty if it has none. */
+    public Optional<Endpoint> upstreamAddress() {
+        return assignment.flatMap(RoleAssignment::upstream).map(RoleAssignment.Upstream::address);
+    }
+
+    /** Returns the quorum of the assignment, or empty if no command has set one. */
+    public Optional<SyncQuorum> syncQuorum() {
+        return assignment.flatMap(RoleAssignment::synchronous);
     }
 
     /** Returns whether the server needs a valid lease to run as the primary. */
@@ -115,17 +119,12 @@ public record AgentRecord(
         return assignment.filter(RoleAssignment::mayBePromoted).isPresent();
     }
 
-    /**
-     * Returns whether the node was prepared for promotion in the accepted epoch, and no promotion was requested since.
-     */
+    /** Returns whether the node was prepared in the accepted epoch, and no promotion was requested since. */
     public boolean countsAsPrepared() {
         return !mayBePromoted() && hasEpoch(accepted.epoch(), RoleAssignment::preparedIn);
     }
 
-    /**
-     * Returns whether the node was verified as a detached standby in the accepted epoch, and no promotion was requested
-     * since.
-     */
+    /** Returns whether detachment was verified in the accepted epoch, and no promotion was requested since. */
     public boolean countsAsDetached() {
         return !mayBePromoted() && hasEpoch(accepted.epoch(), RoleAssignment::detachedIn);
     }

@@ -24,10 +24,7 @@ public final class AgentRecordFile implements AgentRecordStore {
         this.empty = AgentRecord.empty(cluster, node);
     }
 
-    /**
-     * Fails if the record is unreadable or belongs to another node. Treating it as absent would lose the accepted
-     * epoch.
-     */
+    /** Fails on an unreadable or foreign record, because treating it as absent would lose the accepted epoch. */
     @Override
     public AgentRecord load() throws IOException {
         if (!Files.exists(file)) {

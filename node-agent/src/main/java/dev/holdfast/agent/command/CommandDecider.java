@@ -4,6 +4,21 @@ import dev.holdfast.agent.command.AgentRecord.Fenced;
 import dev.holdfast.agent.command.RoleAssignment.Upstream;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandAction.Configure;
+import dev.holdfast.api.agent.CommandAction.Create;
+import dev.holdfast.api.agent.CommandAction.Detach;
+import dev.holdfast.api.agent.CommandAction.DropSlots;
+import dev.holdfast.api.agent.CommandAction.Fence;
+import dev.holdfast.api.agent.CommandAction.Follow;
+import dev.holdfast.api.agent.CommandAction.Lease;
+import dev.holdfast.api.agent.CommandAction.Prepare;
+import dev.holdfast.api.agent.CommandAction.Promote;
+import dev.holdfast.api.agent.CommandAction.Reinitialize;
+import dev.holdfast.api.agent.CommandAction.Release;
+import dev.holdfast.api.agent.CommandAction.Restart;
+import dev.holdfast.api.agent.CommandAction.Resume;
+import dev.holdfast.api.agent.CommandAction.Synchronize;
+import dev.holdfast.api.agent.CommandAction.Verify;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresRole;
@@ -17,11 +32,7 @@ final class CommandDecider {
 
     private CommandDecider() {}
 
-    /**
-     * Decides how to handle a command.
-     *
-     * @param running the command that is being executed
-     */
+    /** Decides how to handle a command, given the one that is {@code running}, if any. */
     static CommandDecision decide(AgentRecord record, Optional<AgentCommand> running, AgentCommand command) {
         if (!command.cluster().equals(record.cluster()) || !command.node().equals(record.node())) {
             return new CommandDecision.Rejected(
@@ -49,14 +60,14 @@ final class CommandDecider {
                     record.withDeclined(command, running.isPresent() ? Optional.empty() : Optional.of(response)),
                     reason.get());
         }
-        if (command.action() instanceof CommandAction.Lease) {
+        if (command.action() instanceof Lease) {
             return new CommandDecision.Immediate(record.withDeclined(command, Optional.empty())
-                    .leasedIn(record.leasedIn()
+                    .withLeasedIn(record.leasedIn()
                             .or(() -> Optional.of(command.fencingToken().epoch()))));
         }
-        if (command.action() instanceof CommandAction.Release) {
+        if (command.action() instanceof Release) {
             return new CommandDecision.Immediate(
-                    record.withDeclined(command, Optional.empty()).leasedIn(Optional.empty()));
+                    record.withDeclined(command, Optional.empty()).withLeasedIn(Optional.empty()));
         }
         if (running.filter(current -> !supersedes(command, current)).isPresent()) {
             return new CommandDecision.Rejected(
@@ -75,8 +86,7 @@ final class CommandDecider {
     private static boolean isRepeatOf(AgentCommand command, AgentCommand current) {
         return command.action().equals(current.action())
                 && command.fencingToken().epoch() == current.fencingToken().epoch()
-                && (command.fencingToken().equals(current.fencingToken())
-                        || !(command.action() instanceof CommandAction.Verify));
+                && (command.fencingToken().equals(current.fencingToken()) || !(command.action() instanceof Verify));
     }
 
     private static boolean supersedes(AgentCommand command, AgentCommand current) {
@@ -84,41 +94,25 @@ final class CommandDecider {
             return true;
         }
         return switch (command.action()) {
-            case CommandAction.Fence _ -> true;
-            case CommandAction.Detach _,
-                    CommandAction.Promote _,
-                    CommandAction.Follow _,
-                    CommandAction.Reinitialize _ ->
-                command.fencingToken().step() > current.fencingToken().step()
-                        && !(current.action() instanceof CommandAction.Fence);
+            case Fence _ -> true;
+            case Detach _, Promote _, Follow _, Reinitialize _ ->
+                command.fencingToken().step() > current.fencingToken().step() && !(current.action() instanceof Fence);
             // A command that waits for unavailable standbys may need a different quorum.
-            case CommandAction.Synchronize _ ->
+            case Synchronize _ ->
                 switch (current.action()) {
-                    case CommandAction.Resume _,
-                            CommandAction.Synchronize _,
-                            CommandAction.Verify _,
-                            CommandAction.Restart _,
-                            CommandAction.Configure _,
-                            CommandAction.DropSlots _ -> true;
-                    case CommandAction.Create _,
-                            CommandAction.Detach _,
-                            CommandAction.Prepare _,
-                            CommandAction.Promote _,
-                            CommandAction.Follow _,
-                            CommandAction.Fence _,
-                            CommandAction.Reinitialize _,
-                            CommandAction.Lease _,
-                            CommandAction.Release _ -> false;
+                    case Resume _, Synchronize _, Verify _, Restart _, Configure _, DropSlots _ -> true;
+                    case Create _,
+                            Detach _,
+                            Prepare _,
+                            Promote _,
+                            Follow _,
+                            Fence _,
+                            Reinitialize _,
+                            Lease _,
+                            Release _ -> false;
                 };
-            case CommandAction.Create _,
-                    CommandAction.Prepare _,
-                    CommandAction.Resume _,
-                    CommandAction.Verify _,
-                    CommandAction.Restart _,
-                    CommandAction.Configure _,
-                    CommandAction.DropSlots _,
-                    CommandAction.Lease _,
-                    CommandAction.Release _ -> false;
+            case Create _, Prepare _, Resume _, Verify _, Restart _, Configure _, DropSlots _, Lease _, Release _ ->
+                false;
         };
     }
 
@@ -126,42 +120,42 @@ final class CommandDecider {
         long epoch = command.fencingToken().epoch();
         Optional<Fenced> fenced = record.fenced().filter(fence -> fence.epoch() == epoch);
         return switch (command.action()) {
-            case CommandAction.Create _ ->
+            case Create _ ->
                 record.assignment().isPresent() && !record.hasEpoch(epoch, RoleAssignment::primarySince)
                         ? Optional.of("The node already has a role.")
                         : Optional.empty();
-            case CommandAction.Detach _ ->
+            case Detach _ ->
                 record.servesAsPrimary()
                         ? Optional.of("The node is a primary; only a standby can be detached.")
                         : Optional.empty();
-            case CommandAction.Prepare _ ->
+            case Prepare _ ->
                 record.assignment().flatMap(RoleAssignment::upstream).isEmpty()
                         ? Optional.of("The node is not a standby with an upstream.")
                         : declineIfFenced(record.fenced());
-            case CommandAction.Promote _ ->
+            case Promote _ ->
                 record.hasEpoch(epoch, RoleAssignment::promotableEpoch)
                                 || record.hasEpoch(epoch, RoleAssignment::primarySince)
                         ? declineIfFenced(fenced)
                         : Optional.of(
                                 "The node is not a standby that was detached or prepared in epoch " + epoch + ".");
-            case CommandAction.Synchronize _, CommandAction.Verify _, CommandAction.DropSlots _ ->
+            case Synchronize _, Verify _, DropSlots _ ->
                 record.assignment().isPresent() && !record.servesAsPrimary() && !record.mayBePromoted()
                         ? Optional.of("The node is a standby; this command applies only to a primary.")
                         : declineIfFenced(record.fenced());
-            case CommandAction.Follow(var upstream, var _) -> declineIfSelf(record, upstream);
-            case CommandAction.Reinitialize(var upstream, var _, var _) -> declineIfSelf(record, upstream);
-            case CommandAction.Restart _, CommandAction.Configure _ ->
+            case Follow(var upstream, var _) -> declineIfSelf(record, upstream);
+            case Reinitialize(var upstream, var _, var _) -> declineIfSelf(record, upstream);
+            case Restart _, Configure _ ->
                 record.assignment().isEmpty()
                         ? Optional.of("The node has no role yet.")
                         : declineIfFenced(record.fenced());
-            case CommandAction.Lease _ ->
+            case Lease _ ->
                 record.servesAsPrimary() || record.mayBePromoted() || record.hasEpoch(epoch, RoleAssignment::detachedIn)
                         ? Optional.empty()
                         : Optional.of("The node is neither a primary nor a standby that was detached in epoch " + epoch
                                 + ".");
-            case CommandAction.Release _ ->
+            case Release _ ->
                 record.servesAsPrimary() ? Optional.empty() : Optional.of("The node is a standby and holds no lease.");
-            case CommandAction.Fence _, CommandAction.Resume _ -> Optional.empty();
+            case Fence _, Resume _ -> Optional.empty();
         };
     }
 
@@ -184,35 +178,35 @@ final class CommandDecider {
                 role.filter(RoleAssignment::mayBePromoted).flatMap(RoleAssignment::synchronous);
         Optional<Fenced> notFenced = Optional.empty();
         return switch (command.action()) {
-            case CommandAction.Create _,
-                    CommandAction.Prepare _,
-                    CommandAction.Synchronize _,
-                    CommandAction.Resume _,
-                    CommandAction.Verify _,
-                    CommandAction.Restart _,
-                    CommandAction.Configure _,
-                    CommandAction.DropSlots _,
-                    CommandAction.Lease _,
-                    CommandAction.Release _ -> record.withAccepted(command, role, notFenced);
-            case CommandAction.Promote(var quorum) ->
+            case Create _,
+                    Prepare _,
+                    Synchronize _,
+                    Resume _,
+                    Verify _,
+                    Restart _,
+                    Configure _,
+                    DropSlots _,
+                    Lease _,
+                    Release _ -> record.withAccepted(command, role, notFenced);
+            case Promote(var quorum) ->
                 record.withAccepted(
                         command,
                         record.servesAsPrimary() ? role : role.map(standby -> standby.withPendingPromotion(quorum)),
                         notFenced);
-            case CommandAction.Detach _ ->
+            case Detach _ ->
                 record.withAccepted(
                                 command,
                                 Optional.of(RoleAssignment.standby(
                                         Optional.empty(), role.flatMap(RoleAssignment::detachedIn), promotion)),
                                 notFenced)
-                        .leasedIn(Optional.empty());
-            case CommandAction.Follow(var node, var address) ->
+                        .withLeasedIn(Optional.empty());
+            case Follow(var node, var address) ->
                 record.withAccepted(command, standbyOf(new Upstream(node, address), promotion), notFenced)
-                        .leasedIn(Optional.empty());
-            case CommandAction.Reinitialize(var node, var address, var _) ->
+                        .withLeasedIn(Optional.empty());
+            case Reinitialize(var node, var address, var _) ->
                 record.withAccepted(command, standbyOf(new Upstream(node, address), promotion), notFenced)
-                        .leasedIn(Optional.empty());
-            case CommandAction.Fence _ ->
+                        .withLeasedIn(Optional.empty());
+            case Fence _ ->
                 record.withAccepted(
                         command,
                         role,
@@ -230,40 +224,35 @@ final class CommandDecider {
         long epoch = command.fencingToken().epoch();
         Optional<RoleAssignment> role = record.assignment();
         return switch (command.action()) {
-            case CommandAction.Create _ ->
+            case Create _ ->
                 record.hasEpoch(epoch, RoleAssignment::primarySince)
                         ? record
                         : record.withAssignment(RoleAssignment.primary(Optional.of(SyncQuorum.NONE), epoch));
-            case CommandAction.Promote(var quorum) ->
+            case Promote(var quorum) ->
                 record.hasEpoch(epoch, RoleAssignment::primarySince)
                         ? record
                         : record.withAssignment(RoleAssignment.primary(Optional.of(quorum), epoch));
-            case CommandAction.Synchronize(var quorum) ->
+            case Synchronize(var quorum) ->
                 record.withAssignment(RoleAssignment.primary(
                         Optional.of(quorum),
                         role.flatMap(RoleAssignment::primarySince).orElse(epoch)));
-            case CommandAction.Detach _ ->
+            case Detach _ ->
                 record.withAssignment(RoleAssignment.standby(Optional.empty(), Optional.of(epoch), Optional.empty()));
-            case CommandAction.Prepare _ ->
+            case Prepare _ ->
                 role.map(standby -> record.withAssignment(standby.preparedIn(epoch)))
                         .orElse(record);
-            case CommandAction.Follow _, CommandAction.Reinitialize _ ->
+            case Follow _, Reinitialize _ ->
                 record.withAssignment(RoleAssignment.standby(
                         role.flatMap(RoleAssignment::upstream), Optional.empty(), Optional.empty()));
             // The server may turn out to be a primary, by its data directory or by a promotion that completed
             // unobserved.
-            case CommandAction.Resume _, CommandAction.Verify _ ->
+            case Resume _, Verify _ ->
                 runningRole.filter(PostgresRole.PRIMARY::equals).isPresent() && !record.servesAsPrimary()
                         ? record.withAssignment(RoleAssignment.primary(
                                 role.flatMap(RoleAssignment::synchronous),
                                 role.flatMap(RoleAssignment::promotableEpoch).orElse(epoch)))
                         : record;
-            case CommandAction.Fence _,
-                    CommandAction.Restart _,
-                    CommandAction.Configure _,
-                    CommandAction.DropSlots _,
-                    CommandAction.Lease _,
-                    CommandAction.Release _ -> record;
+            case Fence _, Restart _, Configure _, DropSlots _, Lease _, Release _ -> record;
         };
     }
 
@@ -273,19 +262,18 @@ final class CommandDecider {
      */
     static boolean isResumedAfterRestart(CommandAction action) {
         return switch (action) {
-            case CommandAction.Detach _, CommandAction.Follow _, CommandAction.Reinitialize _, CommandAction.Fence _ ->
-                true;
-            case CommandAction.Create _,
-                    CommandAction.Prepare _,
-                    CommandAction.Promote _,
-                    CommandAction.Resume _,
-                    CommandAction.Synchronize _,
-                    CommandAction.Verify _,
-                    CommandAction.Restart _,
-                    CommandAction.Configure _,
-                    CommandAction.DropSlots _,
-                    CommandAction.Lease _,
-                    CommandAction.Release _ -> false;
+            case Detach _, Follow _, Reinitialize _, Fence _ -> true;
+            case Create _,
+                    Prepare _,
+                    Promote _,
+                    Resume _,
+                    Synchronize _,
+                    Verify _,
+                    Restart _,
+                    Configure _,
+                    DropSlots _,
+                    Lease _,
+                    Release _ -> false;
         };
     }
 }

@@ -8,10 +8,7 @@ sealed interface CommandDecision {
     /** The command is rejected with an error, and its fencing token is not recorded. */
     record Rejected(ProblemCode code, String reason) implements CommandDecision {}
 
-    /**
-     * The node's state does not allow the command. Its fencing token is still recorded, which makes earlier commands
-     * stale.
-     */
+    /** The node's state does not allow the command. Its token is still recorded, making earlier commands stale. */
     record Declined(AgentRecord next, String reason) implements CommandDecision {}
 
     /** The same action is already running, with this fencing token or an earlier one. */

@@ -115,10 +115,7 @@ public final class CommandExecutor {
                 .orElseGet(() -> CommandResponse.of(command, CommandOutcome.IN_PROGRESS, "in progress"));
     }
 
-    /**
-     * Persists the command only after it has succeeded, so that a server never requires a lease that it has not
-     * acquired.
-     */
+    /** Persists only after success, so that a server never requires a lease that it has not acquired. */
     private CommandResponse executeImmediately(AgentCommand command, AgentRecord next) throws InterruptedException {
         try {
             CommandHandler.Result result = handler.execute(command, record);
@@ -153,10 +150,7 @@ public final class CommandExecutor {
                 });
     }
 
-    /**
-     * Fences the server on the agent's own initiative. Unlike a command, this takes effect even if it cannot be
-     * persisted.
-     */
+    /** Fences the server on the agent's initiative. Unlike a command, this works even if it cannot be persisted. */
     public synchronized void fenceSelf(String reason) {
         if (record.fenced().isPresent() && !isSteppingDown()) {
             return;
@@ -175,9 +169,7 @@ public final class CommandExecutor {
         void run(AgentRecord record) throws PostgresException, InterruptedException;
     }
 
-    /**
-     * Starts the action unless a task is running, and returns whether it was started. Any command cancels the action.
-     */
+    /** Starts the action unless a task is running, and returns whether it did. Any command cancels the action. */
     public synchronized boolean runIfIdle(String description, BackgroundAction action) {
         if (running != null) {
             return false;
@@ -264,10 +256,7 @@ public final class CommandExecutor {
         }
     }
 
-    /**
-     * Updates the record even if it cannot be written. After a restart the older record applies, which is the more
-     * conservative one.
-     */
+    /** Updates the record even if it cannot be written. After a restart the older, more conservative one applies. */
     private void saveBestEffort(AgentRecord next) {
         if (next.equals(record)) {
             return;

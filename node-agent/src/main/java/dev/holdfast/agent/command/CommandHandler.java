@@ -12,10 +12,7 @@ public interface CommandHandler {
     /** Returns whether the requested state already exists. The check is quick and has no side effects. */
     boolean isSatisfied(AgentCommand command, AgentRecord record) throws PostgresException, InterruptedException;
 
-    /**
-     * Executes the command and blocks until it is done. May be called again after partial execution. An interrupt
-     * cancels it.
-     */
+    /** Executes the command, blocking until it is done or interrupted. May be repeated after partial execution. */
     Result execute(AgentCommand command, AgentRecord record) throws PostgresException, InterruptedException;
 
     /** Stops the server of a fenced node. */

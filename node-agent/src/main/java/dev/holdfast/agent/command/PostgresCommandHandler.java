@@ -4,7 +4,6 @@ import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
-import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresRole;
@@ -74,12 +73,8 @@ public final class PostgresCommandHandler implements CommandHandler {
             case CommandAction.Create _ -> primaryResult(engine.create());
             case CommandAction.Detach(var quorum) -> standbyResult(engine.detachStandby(quorum));
             case CommandAction.Prepare(var quorum) ->
-                standbyResult(engine.preparePromotion(
-                        quorum,
-                        record.assignment()
-                                .flatMap(RoleAssignment::upstream)
-                                .map(RoleAssignment.Upstream::address)
-                                .orElseThrow()));
+                standbyResult(
+                        engine.preparePromotion(quorum, record.upstreamAddress().orElseThrow()));
             case CommandAction.Promote(var quorum) -> {
                 requireLease(record);
                 yield primaryResult(engine.promote(quorum));
@@ -96,9 +91,7 @@ public final class PostgresCommandHandler implements CommandHandler {
             case CommandAction.Resume(var minimumPosition) -> resume(record, minimumPosition);
             case CommandAction.DropSlots(var names) -> primaryResult(engine.dropSlots(names));
             case CommandAction.Configure(var parameters) -> {
-                ActionResult result = engine.applyParameters(
-                        parameters,
-                        record.assignment().flatMap(RoleAssignment::upstream).map(RoleAssignment.Upstream::address));
+                ActionResult result = engine.applyParameters(parameters, record.upstreamAddress());
                 yield new Result(result.detail(), result.retainedDirectory(), Optional.empty());
             }
             case CommandAction.Restart(var id) -> {
@@ -147,10 +140,7 @@ public final class PostgresCommandHandler implements CommandHandler {
         return isCloned(token.epoch(), since) ? engine.follow(address, token) : engine.reinitialize(address, token);
     }
 
-    /**
-     * Returns whether the data was cloned in this epoch and not before the request, so that it need not be cloned
-     * again.
-     */
+    /** Returns whether the data was cloned in this epoch and not before the request, so no new clone is needed. */
     private boolean isCloned(long epoch, Optional<FencingToken> since) throws PostgresException {
         return engine.clonedBy()
                 .filter(by -> by.epoch() == epoch)
@@ -159,10 +149,7 @@ public final class PostgresCommandHandler implements CommandHandler {
                 .isPresent();
     }
 
-    /**
-     * Starts the server. The data directory determines the role if none was assigned, or if the outcome of a promotion
-     * is unknown.
-     */
+    /** Starts the server. Its data determines the role if none is assigned or a promotion's outcome is unknown. */
     private Result resume(AgentRecord record, Optional<WalPosition> minimumPosition)
             throws PostgresException, InterruptedException {
         boolean roleFromDataDirectory = record.assignment().isEmpty() || record.mayBePromoted();
@@ -171,10 +158,8 @@ public final class PostgresCommandHandler implements CommandHandler {
             requireLease(record);
         }
         return primary
-                ? primaryResult(
-                        engine.resumePrimary(record.assignment().flatMap(RoleAssignment::synchronous), minimumPosition))
-                : standbyResult(engine.resumeStandby(
-                        record.assignment().flatMap(RoleAssignment::upstream).map(RoleAssignment.Upstream::address)));
+                ? primaryResult(engine.resumePrimary(record.syncQuorum(), minimumPosition))
+                : standbyResult(engine.resumeStandby(record.upstreamAddress()));
     }
 
     private void requireLease(AgentRecord record) throws PostgresException {
@@ -198,11 +183,7 @@ public final class PostgresCommandHandler implements CommandHandler {
     }
 
     private boolean isRunningAs(PostgresRole role) throws PostgresException {
-        return engine.isRunning() && role(engine.observe()) == role;
-    }
-
-    private static PostgresRole role(ServerObservation observed) {
-        return observed.inRecovery() ? PostgresRole.STANDBY : PostgresRole.PRIMARY;
+        return engine.isRunning() && engine.observe().role() == role;
     }
 
     private static Result primaryResult(ActionResult result) {

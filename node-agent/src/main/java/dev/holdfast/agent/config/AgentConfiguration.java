@@ -130,8 +130,7 @@ class AgentConfiguration {
     }
 
     @Bean
-    PrimaryLease primaryLease(
-            AgentSettings settings, @SuppressWarnings("UnusedVariable") AgentRecordFile agentRecordFile)
+    PrimaryLease primaryLease(AgentSettings settings, @SuppressWarnings("UnusedVariable") AgentRecordFile recordFile)
             throws IOException {
         return new PrimaryLease(
                 new BootClock(),
@@ -147,13 +146,10 @@ class AgentConfiguration {
 
     @Bean(initMethod = "resumeAfterRestart")
     CommandExecutor commandExecutor(
-            AgentRecordFile agentRecordFile,
-            CommandFailures commands,
-            AgentSettings settings,
-            ChangeNotifier changeNotifier)
+            AgentRecordFile recordFile, CommandFailures commands, AgentSettings settings, ChangeNotifier changeNotifier)
             throws IOException {
         return new CommandExecutor(
-                agentRecordFile,
+                recordFile,
                 commands,
                 settings.commandWait(),
                 Thread.ofVirtual().name("command-", 0).factory(),
@@ -167,19 +163,13 @@ class AgentConfiguration {
 
     @Bean(initMethod = "start")
     ControlLoop heartbeat(PauseDetector pauseDetector) {
-        return new ControlLoop(
-                pauseDetector::check,
-                HEARTBEAT_INTERVAL,
-                Thread.ofPlatform().name("heartbeat").factory());
+        return new ControlLoop("heartbeat", HEARTBEAT_INTERVAL, pauseDetector::check);
     }
 
     /** Runs on a dedicated thread, so that nothing delays stopping the server when its lease expires. */
     @Bean(initMethod = "start")
     ControlLoop leaseLoop(PostgresEngine engine, CommandExecutor executor, PrimaryLease lease) {
-        return new ControlLoop(
-                new LeaseEnforcer(engine, executor, lease)::enforce,
-                HEARTBEAT_INTERVAL,
-                Thread.ofPlatform().name("lease").factory());
+        return new ControlLoop("lease", HEARTBEAT_INTERVAL, new LeaseEnforcer(engine, executor, lease)::enforce);
     }
 
     @Bean
@@ -189,28 +179,19 @@ class AgentConfiguration {
 
     @Bean(initMethod = "start")
     ControlLoop serverLogLoop(Housekeeping housekeeping) {
-        return new ControlLoop(
-                housekeeping::rotateServerLog,
-                SERVER_LOG_INTERVAL,
-                Thread.ofPlatform().name("server-log").factory());
+        return new ControlLoop("server-log", SERVER_LOG_INTERVAL, housekeeping::rotateServerLog);
     }
 
     /** Runs on a dedicated thread, because deleting a large database takes minutes. */
     @Bean(initMethod = "start")
     ControlLoop replacedDataLoop(Housekeeping housekeeping) {
-        return new ControlLoop(
-                housekeeping::deleteReplaced,
-                REPLACED_DATA_INTERVAL,
-                Thread.ofPlatform().name("replaced-data").factory());
+        return new ControlLoop("replaced-data", REPLACED_DATA_INTERVAL, housekeeping::deleteReplaced);
     }
 
     /** Runs on a dedicated thread, because archiving one file can take minutes. */
     @Bean(initMethod = "start")
     ControlLoop leftoverWalLoop(Housekeeping housekeeping, AgentSettings settings) {
-        return new ControlLoop(
-                housekeeping::archiveLeftoverWal,
-                settings.retryInterval(),
-                Thread.ofPlatform().name("leftover-wal").factory());
+        return new ControlLoop("leftover-wal", settings.retryInterval(), housekeeping::archiveLeftoverWal);
     }
 
     @Bean
@@ -231,10 +212,7 @@ class AgentConfiguration {
 
     @Bean(initMethod = "start")
     ControlLoop driftLoop(PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor) {
-        return new ControlLoop(
-                new DriftMonitor(engine, executor, supervisor)::check,
-                DRIFT_CHECK_INTERVAL,
-                Thread.ofPlatform().name("drift").factory());
+        return new ControlLoop("drift", DRIFT_CHECK_INTERVAL, new DriftMonitor(engine, executor, supervisor)::check);
     }
 
     @Bean
@@ -253,10 +231,7 @@ class AgentConfiguration {
 
     @Bean(initMethod = "start")
     ControlLoop storageLoop(StorageProbe probe) {
-        return new ControlLoop(
-                probe::check,
-                STORAGE_CHECK_INTERVAL,
-                Thread.ofPlatform().name("storage").factory());
+        return new ControlLoop("storage", STORAGE_CHECK_INTERVAL, probe::check);
     }
 
     @Bean
@@ -294,21 +269,14 @@ class AgentConfiguration {
         };
     }
 
-    /**
-     * Creates the loop that supervises the server.
-     *
-     * @param shutdownHandler injected so that it is closed after the loop, which would otherwise restart the server
-     */
+    /** Depends on the shutdown handler, which must close after this loop, or the loop would restart the server. */
     @Bean(initMethod = "start")
     ControlLoop supervisorLoop(
             PostgresSupervisor supervisor,
             AgentSettings settings,
             ChangeNotifier changeNotifier,
             @SuppressWarnings("UnusedVariable") ShutdownHandler shutdownHandler) {
-        ControlLoop loop = new ControlLoop(
-                supervisor::reconcile,
-                settings.interval(),
-                Thread.ofPlatform().name("supervisor").factory());
+        ControlLoop loop = new ControlLoop("supervisor", settings.interval(), supervisor::reconcile);
         changeNotifier.listener.set(loop::trigger);
         return loop;
     }

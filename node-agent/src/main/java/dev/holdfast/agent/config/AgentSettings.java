@@ -202,6 +202,9 @@ public record AgentSettings(
     }
 
     EngineSettings engineSettings() {
+        Optional<String> rootCertificate = postgres.sslRootCert()
+                .map(path -> Path.of(path).toAbsolutePath().toString());
+        ReplicationTls tls = new ReplicationTls(postgres.sslMode(), rootCertificate);
         return new EngineSettings(
                 node,
                 linkTarget(postgres.dataDirectory().toAbsolutePath().normalize()),
@@ -211,14 +214,7 @@ public record AgentSettings(
                 stateDirectory.toAbsolutePath().resolve("postgres.log"),
                 new EngineSettings.Network(
                         postgres.port(), postgres.listenAddresses(), postgres.replicationNetworks(), postgres.hba()),
-                new EngineSettings.Credentials(
-                        postgres.username(),
-                        postgres.password(),
-                        new ReplicationTls(
-                                postgres.sslMode(),
-                                postgres.sslRootCert()
-                                        .map(path ->
-                                                Path.of(path).toAbsolutePath().toString()))),
+                new EngineSettings.Credentials(postgres.username(), postgres.password(), tls),
                 postgres.allParameters(),
                 postgres.restoreCommand(),
                 new EngineSettings.Timeouts(
@@ -231,7 +227,7 @@ public record AgentSettings(
     }
 
     SupervisorTimings timings() {
-        return new SupervisorTimings(interval, retryInterval, isolationTimeout, confirmationTimeout);
+        return new SupervisorTimings(retryInterval, isolationTimeout, confirmationTimeout);
     }
 
     /**

@@ -81,35 +81,26 @@ class HostConfiguration {
     }
 
     @Bean(initMethod = "start")
-    ControlLoop instanceLoop(InstanceManager instanceManager) {
-        return new ControlLoop(
-                instanceManager::reconcile,
-                RECONCILE_INTERVAL,
-                Thread.ofPlatform().name("instances").factory());
+    ControlLoop instanceLoop(InstanceManager manager) {
+        return new ControlLoop("instances", RECONCILE_INTERVAL, manager::reconcile);
     }
 
     /** This loop and the next have dedicated threads, because disks can be slow. */
     @Bean(initMethod = "start")
-    ControlLoop outputLoop(InstanceManager instanceManager) {
-        return new ControlLoop(
-                instanceManager::rotateOutput,
-                OUTPUT_INTERVAL,
-                Thread.ofPlatform().name("output").factory());
+    ControlLoop outputLoop(InstanceManager manager) {
+        return new ControlLoop("output", OUTPUT_INTERVAL, manager::rotateOutput);
     }
 
     @Bean(initMethod = "start")
-    ControlLoop purgeLoop(InstanceManager instanceManager) {
-        return new ControlLoop(
-                instanceManager::purge,
-                PURGE_INTERVAL,
-                Thread.ofPlatform().name("purge").factory());
+    ControlLoop purgeLoop(InstanceManager manager) {
+        return new ControlLoop("purge", PURGE_INTERVAL, manager::purge);
     }
 
     @Bean
-    MeterBinder instanceMeters(InstanceManager instanceManager, InstanceContext context) {
+    MeterBinder instanceMeters(InstanceManager manager, InstanceContext context) {
         return registry -> {
             for (InstanceReport.State state : InstanceReport.State.values()) {
-                Gauge.builder("holdfast.agent.instances", instanceManager, each -> each.count(state))
+                Gauge.builder("holdfast.agent.instances", manager, each -> each.count(state))
                         .description("Instances on this host, by state")
                         .tag("state", state.name().toLowerCase(Locale.ROOT))
                         .register(registry);

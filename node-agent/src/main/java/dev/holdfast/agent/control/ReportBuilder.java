@@ -41,10 +41,7 @@ final class ReportBuilder {
 
     private static final Logger log = LoggerFactory.getLogger(ReportBuilder.class);
 
-    /**
-     * Standbys reply every second. After three seconds without a reply, a standby may be down although its connection
-     * is still open.
-     */
+    /** Standbys reply every second. One that is silent this long may be down although its connection is open. */
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(3);
 
     private final PostgresEngine engine;
@@ -102,7 +99,7 @@ final class ReportBuilder {
                 record.last().map(LastCommand::response),
                 state,
                 status.detail().or(engine::archivingError),
-                observed.map(ReportBuilder::role).or(() -> bestEffort("role", () -> roleOfStopped(record))),
+                observed.map(ServerObservation::role).or(() -> bestEffort("role", () -> roleOfStopped(record))),
                 walStatus.promotable(),
                 walStatus.stoppedCleanly(),
                 walStatus.position(),
@@ -149,10 +146,7 @@ final class ReportBuilder {
                 .or(() -> Optional.of(position));
     }
 
-    /**
-     * Reports a fenced server as soon as it has stopped, without waiting for the supervisor's next check, because a
-     * switchover waits for it.
-     */
+    /** Reports a fenced server without waiting for the supervisor's next check, because a switchover waits for it. */
     private PostgresState postgresState(AgentRecord record, NodeStatus status) {
         return record.fenced().isPresent() && !engine.hasProcesses() ? PostgresState.FENCED : status.state();
     }
@@ -193,10 +187,6 @@ final class ReportBuilder {
 
     private Optional<ServerObservation> observeServer() {
         return engine.isRunning() ? bestEffort("server", () -> Optional.of(engine.observeQuickly())) : Optional.empty();
-    }
-
-    private static PostgresRole role(ServerObservation server) {
-        return server.inRecovery() ? PostgresRole.STANDBY : PostgresRole.PRIMARY;
     }
 
     /** Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. */

@@ -67,28 +67,26 @@ public final class DurableFile {
 
     public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
-            syncDirectory(parentOf(file));
+            sync(parentOf(file));
         }
     }
 
     /** Renames a file or directory within one file system. An existing target file is replaced. */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        syncDirectory(parentOf(to));
+        sync(parentOf(to));
     }
 
     /** Flushes a temporary file to disk, and then renames it within the same file system. */
     public static void moveIntoPlace(Path tempFile, Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(tempFile, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        sync(tempFile);
         rename(tempFile, file);
     }
 
     /** Creates the directory if it does not exist. Its parent must exist. */
     public static void createDirectory(Path path) throws IOException {
         Files.createDirectories(path);
-        syncDirectory(parentOf(path));
+        sync(parentOf(path));
     }
 
     /**
@@ -102,9 +100,9 @@ public final class DurableFile {
         }
     }
 
-    /** Makes the directory's entries durable. */
-    private static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    /** Makes a file's content or a directory's entries durable. */
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

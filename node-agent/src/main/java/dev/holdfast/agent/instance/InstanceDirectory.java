@@ -26,20 +26,12 @@ final class InstanceDirectory {
 
     private final Path directory;
 
-    /**
-     * Creates a view of the directory.
-     *
-     * @param directory has the instance's name
-     */
+    /** The name of the directory is the ID of the instance. */
     InstanceDirectory(Path directory) {
         this.directory = directory;
     }
 
-    /**
-     * One start of the instance.
-     *
-     * @param number the number of starts, including this one
-     */
+    /** One start of the instance. The first has {@code number} 1. */
     record StartRecord(int number, Instant at, ProcessGroup processes) {}
 
     NodeId id() {
@@ -71,10 +63,7 @@ final class InstanceDirectory {
                 : Optional.empty();
     }
 
-    /**
-     * Records the termination in an empty file. That needs no space, so an instance that has filled the disk can be
-     * terminated.
-     */
+    /** Records the termination in an empty file, which works even if the instance has filled the disk. */
     void markTerminated() throws IOException {
         DurableFile.createDirectory(directory);
         DurableFile.write(terminationMarker(), "");
@@ -98,10 +87,7 @@ final class InstanceDirectory {
         return Files.exists(outputFile()) ? new OutputFile(outputFile()).lastLines(maxLines) : List.of();
     }
 
-    /**
-     * Deletes the directory. The spec is deleted first, so that a partial deletion is never mistaken for an active
-     * instance.
-     */
+    /** Deletes the directory, spec first, so that a partial deletion is never mistaken for an active instance. */
     void delete() throws IOException {
         DurableFile.delete(directory.resolve("spec.json"));
         FileTree.delete(directory);

@@ -44,11 +44,7 @@ public final class InstanceLauncher {
     private final Optional<String> runAs;
     private final Optional<UserPrincipal> owner;
 
-    /**
-     * Creates a launcher.
-     *
-     * @param runAs the user that runs instances if the agent is root; empty for a user namespace
-     */
+    /** If the agent is root, instances run as {@code runAs}, or in a user namespace if that is empty. */
     public InstanceLauncher(Optional<String> runAs) throws IOException {
         this.runAs = runAs;
         this.owner = UnprivilegedUser.isAgentRoot() && runAs.isPresent()
@@ -65,35 +61,29 @@ public final class InstanceLauncher {
         }
     }
 
-    /**
-     * Starts a process in a new session. It executes the command after it reads a line from standard input, and exits
-     * if none arrives.
-     */
-    Process startSuspended(InstanceDirectory instanceDirectory, InstanceSpec spec, Path artifact) throws IOException {
+    /** Starts a process in a new session. It runs the command after one line of input, and exits if none arrives. */
+    Process startSuspended(InstanceDirectory directory, InstanceSpec spec, Path artifact) throws IOException {
         requireFreePort(spec.port());
-        createFiles(instanceDirectory);
-        String id = instanceDirectory.id().value();
+        createFiles(directory);
+        String id = directory.id().value();
         List<String> command = new ArrayList<>(SystemdScope.commandPrefix(id, spec.cpu(), spec.memory()));
         command.addAll(List.of("setsid", "sh", "-c", EXEC_AFTER_INPUT, id));
-        command.addAll(new UnprivilegedUser(instanceDirectory.homeDirectory(), runAs).commandPrefix());
-        command.addAll(commandLine(spec, instanceDirectory.id(), artifact));
+        command.addAll(new UnprivilegedUser(directory.homeDirectory(), runAs).commandPrefix());
+        command.addAll(commandLine(spec, directory.id(), artifact));
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(instanceDirectory.homeDirectory().toFile())
+                .directory(directory.homeDirectory().toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        instanceDirectory.outputFile().toFile()));
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(directory.outputFile().toFile()));
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(INHERITED_VARIABLES);
-        environment.put("HOME", instanceDirectory.homeDirectory().toString());
+        environment.put("HOME", directory.homeDirectory().toString());
         environment.putAll(spec.environment());
         environment.put("PORT", Integer.toString(spec.port()));
         return builder.start();
     }
 
-    /**
-     * Detects a port conflict before the instance fails with its own error. The socket is only bound, so clients cannot
-     * connect to it.
-     */
+    /** Detects a port conflict before the instance does. The socket is only bound, so clients cannot connect. */
     private static void requireFreePort(int port) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);
@@ -103,14 +93,14 @@ public final class InstanceLauncher {
         }
     }
 
-    private void createFiles(InstanceDirectory instanceDirectory) throws IOException {
-        if (Files.notExists(instanceDirectory.outputFile())) {
-            Files.createFile(instanceDirectory.outputFile(), OWNER_ONLY_FILE);
+    private void createFiles(InstanceDirectory directory) throws IOException {
+        if (Files.notExists(directory.outputFile())) {
+            Files.createFile(directory.outputFile(), OWNER_ONLY_FILE);
         }
-        Files.createDirectories(instanceDirectory.homeDirectory(), OWNER_ONLY_DIRECTORY);
+        Files.createDirectories(directory.homeDirectory(), OWNER_ONLY_DIRECTORY);
         if (owner.isPresent()) {
-            Files.setOwner(instanceDirectory.outputFile(), owner.get());
-            Files.setOwner(instanceDirectory.homeDirectory(), owner.get());
+            Files.setOwner(directory.outputFile(), owner.get());
+            Files.setOwner(directory.homeDirectory(), owner.get());
         }
     }
 

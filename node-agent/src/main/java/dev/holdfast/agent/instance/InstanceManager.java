@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -77,16 +76,12 @@ public final class InstanceManager implements AutoCloseable {
     }
 
     InstanceReport run(NodeId id, InstanceSpec spec) {
-        SupervisedInstance instance =
-                instances.computeIfAbsent(id, _ -> create(id, instanceDirectory -> instanceDirectory.save(spec)));
+        SupervisedInstance instance = instances.computeIfAbsent(id, _ -> create(id, files -> files.save(spec)));
         instance.requireSpec(spec);
         return instance.reconcile();
     }
 
-    /**
-     * Terminates the instance. An unknown instance is recorded as terminated, because the request to run it may still
-     * be in flight.
-     */
+    /** Terminates the instance. An unknown one is recorded too, because its run request may still be in flight. */
     InstanceReport terminate(NodeId id) {
         SupervisedInstance instance = instances.computeIfAbsent(id, _ -> create(id, InstanceDirectory::markTerminated));
         try {
@@ -124,10 +119,12 @@ public final class InstanceManager implements AutoCloseable {
 
     /** Returns the last lines of the instance's output, oldest first. */
     List<String> tailOutput(NodeId id, int lines) {
-        SupervisedInstance instance = Optional.ofNullable(instances.get(id))
-                .orElseThrow(() -> new ProblemException(
-                        ProblemCode.NODE_NOT_FOUND,
-                        "Instance " + id + " has not existed on this host within the last day."));
+        SupervisedInstance instance = instances.get(id);
+        if (instance == null) {
+            throw new ProblemException(
+                    ProblemCode.NODE_NOT_FOUND,
+                    "Instance " + id + " has not existed on this host within the last day.");
+        }
         try {
             return instance.directory().lastLines(lines);
         } catch (IOException e) {
@@ -163,10 +160,7 @@ public final class InstanceManager implements AutoCloseable {
         });
     }
 
-    /**
-     * Removes instances that were terminated more than a day ago, and deletes artifacts that no remaining instance
-     * uses.
-     */
+    /** Removes instances that were terminated more than a day ago, and artifacts that no other instance uses. */
     public void purge() {
         Instant cutoff = context.clock().instant().minus(TERMINATED_RETENTION);
         instances.forEach((id, instance) -> {

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.instance;
 
+import dev.holdfast.agent.instance.InstanceDecider.AttemptState;
 import dev.holdfast.agent.process.ProcessGroup;
 import java.time.Duration;
 import java.util.List;
@@ -26,13 +27,11 @@ final class InstanceProcesses {
         this.startedAt = startedAt;
     }
 
-    InstanceDecider.AttemptState state() {
+    AttemptState state() {
         if (mainProcess.map(Process::isAlive).orElseGet(group::hasLiveLeader)) {
-            return InstanceDecider.AttemptState.RUNNING;
+            return AttemptState.RUNNING;
         }
-        return group.members().isEmpty()
-                ? InstanceDecider.AttemptState.FAILED
-                : InstanceDecider.AttemptState.ORPHANS_REMAIN;
+        return group.members().isEmpty() ? AttemptState.FAILED : AttemptState.ORPHANS_REMAIN;
     }
 
     boolean hasRunFor(Duration duration, long now) {

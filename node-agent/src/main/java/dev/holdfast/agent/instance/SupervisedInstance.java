@@ -28,14 +28,12 @@ final class SupervisedInstance {
 
     private static final Logger log = LoggerFactory.getLogger(SupervisedInstance.class);
 
-    /**
-     * A process that has run this long did not fail for the same reason as its predecessors, so the backoff is reset.
-     */
+    /** A process that has run this long did not fail like its predecessors, so the backoff is reset. */
     private static final Duration BACKOFF_RESET_AFTER = Duration.ofMinutes(1);
 
     private static final int MAX_QUOTED_LENGTH = 200;
 
-    private final InstanceDirectory instanceDirectory;
+    private final InstanceDirectory directory;
     private final InstanceContext context;
     private final Optional<InstanceSpec> spec;
 
@@ -49,20 +47,20 @@ final class SupervisedInstance {
     private InstanceReport report;
 
     /** Restores the state from the directory, and adopts processes that are still running. */
-    SupervisedInstance(InstanceDirectory instanceDirectory, InstanceContext context) throws IOException {
+    SupervisedInstance(InstanceDirectory directory, InstanceContext context) throws IOException {
         long now = context.nanoClock().getAsLong();
-        Optional<StartRecord> last = instanceDirectory.lastStart();
+        Optional<StartRecord> last = directory.lastStart();
         Optional<StartRecord> running =
-                last.filter(start -> start.processes().hasSurvivors(context.bootId(), instanceDirectory.outputFile()));
-        this.instanceDirectory = instanceDirectory;
+                last.filter(start -> start.processes().hasSurvivors(context.bootId(), directory.outputFile()));
+        this.directory = directory;
         this.context = context;
-        this.spec = instanceDirectory.spec();
-        this.terminationRequestedAt = instanceDirectory.terminationRequestedAt();
+        this.spec = directory.spec();
+        this.terminationRequestedAt = directory.terminationRequestedAt();
         this.processes = running.map(start -> new InstanceProcesses(start.processes(), Optional.empty(), now));
         this.starts = last.map(StartRecord::number).orElse(0);
         this.backoffUntil = now;
         this.report = new InstanceReport(
-                instanceDirectory.id(),
+                directory.id(),
                 terminationRequestedAt
                         .map(_ -> State.TERMINATING)
                         .orElse(running.isPresent() ? State.RUNNING : State.FETCHING),
@@ -105,22 +103,19 @@ final class SupervisedInstance {
         if (terminationRequestedAt.isPresent()) {
             throw new ProblemException(
                     ProblemCode.STALE_COMMAND,
-                    "Instance " + instanceDirectory.id() + " was terminated and cannot be started again.");
+                    "Instance " + directory.id() + " was terminated and cannot be started again.");
         }
         if (!spec.equals(Optional.of(requested))) {
             throw new ProblemException(
                     ProblemCode.INSTANCE_SPEC_CONFLICT,
-                    "Instance " + instanceDirectory.id()
-                            + " runs with a different spec. Terminate it, and use a new ID.");
+                    "Instance " + directory.id() + " runs with a different spec. Terminate it, and use a new ID.");
         }
     }
 
-    /**
-     * Requests termination, which later reconciliations perform. If this method fails, the instance may remain active.
-     */
+    /** Requests termination, which later reconciliations perform. On failure, the instance may remain active. */
     synchronized void terminate() throws IOException {
         if (terminationRequestedAt.isEmpty()) {
-            instanceDirectory.markTerminated();
+            directory.markTerminated();
             terminationRequestedAt = Optional.of(context.clock().instant());
             transitionTo(State.TERMINATING, Optional.empty());
         }
@@ -156,7 +151,7 @@ final class SupervisedInstance {
     }
 
     InstanceDirectory directory() {
-        return instanceDirectory;
+        return directory;
     }
 
     /** Returns whether it has terminated, and termination was requested before the given time. */
@@ -191,7 +186,7 @@ final class SupervisedInstance {
         FutureTask<Path> task = new FutureTask<>(
                 () -> context.artifacts().fetch(spec.orElseThrow().artifact()));
         download = Optional.of(task);
-        Thread.ofVirtual().name("download-" + instanceDirectory.id()).start(task);
+        Thread.ofVirtual().name("download-" + directory.id()).start(task);
         transitionTo(State.FETCHING, report.detail());
     }
 
@@ -201,12 +196,11 @@ final class SupervisedInstance {
             failures = 0; // These were download failures.
         }
         try {
-            Process process = context.launcher().startSuspended(instanceDirectory, spec.orElseThrow(), artifact);
+            Process process = context.launcher().startSuspended(directory, spec.orElseThrow(), artifact);
             // The process executes the command when it reads the line, which is sent only after its PID is persisted.
             try (OutputStream input = process.getOutputStream()) {
                 ProcessGroup group = ProcessGroup.ledBy(process, context.bootId());
-                instanceDirectory.save(
-                        new StartRecord(starts + 1, context.clock().instant(), group));
+                directory.save(new StartRecord(starts + 1, context.clock().instant(), group));
                 input.write('\n');
                 processes = Optional.of(new InstanceProcesses(
                         group, Optional.of(process), context.nanoClock().getAsLong()));
@@ -237,7 +231,7 @@ final class SupervisedInstance {
     private String describeExit(InstanceProcesses exited) {
         String status = exited.exitStatus().map(code -> " with status " + code).orElse("");
         try {
-            List<String> last = instanceDirectory.lastLines(1);
+            List<String> last = directory.lastLines(1);
             return "process exited" + status + (last.isEmpty() ? "" : "; last output: " + truncate(last.getFirst()));
         } catch (IOException e) {
             return "process exited" + status + "; cannot read its output: " + e.getMessage();
@@ -251,8 +245,7 @@ final class SupervisedInstance {
     private String describeFailure(Future<Path> failed) {
         Throwable failure = failed.exceptionNow();
         if (!(failure instanceof ArtifactException)) {
-            log.error(
-                    "Unexpected error while downloading the artifact of instance {}", instanceDirectory.id(), failure);
+            log.error("Unexpected error while downloading the artifact of instance {}", directory.id(), failure);
         }
         return String.valueOf(failure.getMessage());
     }
@@ -261,14 +254,14 @@ final class SupervisedInstance {
         failures++;
         Duration backoff = InstanceDecider.backoffAfter(failures);
         backoffUntil = context.nanoClock().getAsLong() + backoff.toNanos();
-        log.info("Instance {}: {}; retrying in {} s", instanceDirectory.id(), reason, backoff.toSeconds());
+        log.info("Instance {}: {}; retrying in {} s", directory.id(), reason, backoff.toSeconds());
         transitionTo(state, Optional.of(reason));
     }
 
     private void transitionTo(State state, Optional<String> detail) {
         Instant since =
                 report.state() == state ? report.since() : context.clock().instant();
-        report = new InstanceReport(instanceDirectory.id(), state, since, restartCount(), detail);
+        report = new InstanceReport(directory.id(), state, since, restartCount(), detail);
     }
 
     private int restartCount() {

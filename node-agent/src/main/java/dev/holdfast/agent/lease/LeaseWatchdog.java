@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +25,7 @@ final class LeaseWatchdog {
     private final Path lease;
     private final Path data;
 
-    /**
-     * Creates the watchdog without starting it.
-     *
-     * @param directory the agent's state directory, which receives the script, its PID file and its log
-     */
+    /** The script, its PID file and its log go to {@code directory}, the agent's state directory. */
     LeaseWatchdog(Path directory, Path lease, Path data) {
         this.directory = directory;
         this.lease = lease;
@@ -44,8 +39,7 @@ final class LeaseWatchdog {
         }
         Path script = directory.resolve(SCRIPT);
         DurableFile.write(script, readScript());
-        Process started = new ProcessBuilder(
-                        List.of("setsid", "sh", script.toString(), lease.toString(), data.toString()))
+        Process started = new ProcessBuilder("setsid", "sh", script.toString(), lease.toString(), data.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("lease-watchdog.log").toFile()))

@@ -69,4 +69,11 @@ public record EngineSettings(
     public Path configurationDirectory() {
         return configuration.orElse(data);
     }
+
+    /** Returns the arguments with which {@code postgres} finds a configuration outside the data directory. */
+    public List<String> configFileArguments() {
+        return configuration
+                .map(directory -> List.of("-c", "config_file=" + directory.resolve("postgresql.conf")))
+                .orElse(List.of());
+    }
 }

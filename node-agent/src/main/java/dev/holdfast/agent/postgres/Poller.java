@@ -43,7 +43,6 @@ public final class Poller {
         return nanoClock.getAsLong();
     }
 
-    /** Sleeps for the duration, unless the thread is interrupted. */
     public void sleep(Duration duration) throws InterruptedException {
         sleeper.sleep(duration);
     }

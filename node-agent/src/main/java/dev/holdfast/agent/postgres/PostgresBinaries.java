@@ -2,7 +2,6 @@ package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.process.UnprivilegedUser;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,11 +44,6 @@ public final class PostgresBinaries {
     private final Path binDir;
     private final UnprivilegedUser user;
 
-    /**
-     * Creates the runner.
-     *
-     * @param user the user that runs the binaries
-     */
     public PostgresBinaries(Path binDir, UnprivilegedUser user) {
         this.binDir = binDir;
         this.user = user;
@@ -97,10 +91,7 @@ public final class PostgresBinaries {
         return withUserPrefix(command);
     }
 
-    /**
-     * Returns the major version. Fails for an unsupported one, because the agent reads files whose format may differ
-     * there.
-     */
+    /** Returns the major version. Fails for an unsupported one, whose file formats the agent may misread. */
     public int majorVersion() throws PostgresException, InterruptedException {
         Matcher matcher = VERSION.matcher(run("postgres", List.of("--version"), Map.of(), VERSION_TIMEOUT));
         if (!matcher.find()) {
@@ -163,11 +154,7 @@ public final class PostgresBinaries {
         return result.output();
     }
 
-    /**
-     * The result of a program.
-     *
-     * @param output only the end of the output if the program failed
-     */
+    /** The result of a program. If it failed, {@code output} is only the end of its output. */
     private record ProcessResult(int exitCode, String output) {}
 
     private static ProcessResult execute(
@@ -179,7 +166,7 @@ public final class PostgresBinaries {
             ProcessBuilder builder =
                     processBuilder(command).redirectErrorStream(true).redirectOutput(outputFile.toFile());
             builder.environment().putAll(environment);
-            directory.ifPresent(binDir -> builder.directory(binDir.toFile()));
+            directory.map(Path::toFile).ifPresent(builder::directory);
             Process process = builder.start();
             try {
                 if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -189,9 +176,7 @@ public final class PostgresBinaries {
                 killTree(process); // Also when this thread is interrupted.
             }
             int exitCode = process.exitValue();
-            return new ProcessResult(
-                    exitCode,
-                    exitCode == 0 ? Files.readString(outputFile, StandardCharsets.UTF_8) : outputTail(outputFile));
+            return new ProcessResult(exitCode, exitCode == 0 ? Files.readString(outputFile) : outputTail(outputFile));
         } catch (IOException e) {
             throw new PostgresException("Cannot run " + name + ": " + e.getMessage(), e);
         } finally {
@@ -224,7 +209,7 @@ public final class PostgresBinaries {
     }
 
     private static String outputTail(Path outputFile) throws IOException {
-        String text = Files.readString(outputFile, StandardCharsets.UTF_8).strip();
+        String text = Files.readString(outputFile).strip();
         return text.length() <= MAX_QUOTED ? text : "…" + text.substring(text.length() - MAX_QUOTED);
     }
 

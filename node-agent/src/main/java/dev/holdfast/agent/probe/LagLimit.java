@@ -2,7 +2,7 @@ package dev.holdfast.agent.probe;
 
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,18 +17,18 @@ final class LagLimit {
     private LagLimit() {}
 
     /** Returns the size in bytes, or empty if the text is not a valid size. */
-    static OptionalLong parse(String text) {
+    static Optional<Long> parse(String text) {
         Matcher matcher = SIZE.matcher(text.strip());
         if (!matcher.matches()) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         Long unit = UNITS.get(matcher.group(2).toLowerCase(Locale.ROOT));
         try {
             return unit == null
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(Math.multiplyExact(Long.parseLong(matcher.group(1)), unit));
+                    ? Optional.empty()
+                    : Optional.of(Math.multiplyExact(Long.parseLong(matcher.group(1)), unit));
         } catch (ArithmeticException e) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.agent.probe.RoleProbe.NodeFacts;
 import dev.holdfast.agent.supervision.NodeStatus;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
@@ -40,10 +41,7 @@ class ProbeController {
     /** The interval at which a waiting request rechecks the cached status. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-    /**
-     * Limited because probes are unauthenticated and each waiting request holds resources. Clients can repeat the
-     * request.
-     */
+    /** Limited because probes are unauthenticated and each waiting request holds resources. Clients can retry. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     private final PostgresSupervisor supervisor;
@@ -119,8 +117,7 @@ class ProbeController {
         boolean roleUnverified = pauseDetector.isRoleUnverified(); // Checked before any state that may predate a pause.
         NodeStatus status = supervisor.status();
         AgentRecord record = executor.record();
-        RoleProbe.NodeFacts facts =
-                collectFacts(status, record, roleUnverified || (record.needsLease() && !lease.isValid()));
+        NodeFacts facts = collectFacts(status, record, roleUnverified || (record.needsLease() && !lease.isValid()));
         Optional<Boolean> synchronous = probe.needsSyncState() ? syncStateCache.get() : Optional.empty();
         boolean passes = probe.passes(facts, maximumLag, synchronous);
         String role = status.observation()
@@ -134,7 +131,7 @@ class ProbeController {
                         facts.lagBytes()));
     }
 
-    private RoleProbe.NodeFacts collectFacts(NodeStatus status, AgentRecord record, boolean roleUnverified) {
+    private NodeFacts collectFacts(NodeStatus status, AgentRecord record, boolean roleUnverified) {
         boolean alive = nanoClock.getAsLong() - status.observedAt() < MAX_STATUS_AGE.toNanos();
         Optional<ServerObservation> observed = status.observation();
         boolean fenced = supervisor.isFenced(record);
@@ -142,7 +139,7 @@ class ProbeController {
                 && (record.servesAsPrimary() || record.assignment().isEmpty())
                 && !roleUnverified
                 && status.state() == PostgresState.RUNNING;
-        return new RoleProbe.NodeFacts(
+        return new NodeFacts(
                 alive,
                 observed.isPresent(),
                 mayBePrimary && observed.filter(server -> !server.inRecovery()).isPresent(),
@@ -179,9 +176,7 @@ class ProbeController {
     }
 
     private static Long parseLag(String lag) {
-        return LagLimit.parse(lag).stream()
-                .boxed()
-                .findFirst()
+        return LagLimit.parse(lag)
                 .orElseThrow(() -> ProblemException.ofField(
                         ProblemCode.MALFORMED_REQUEST,
                         "lag",

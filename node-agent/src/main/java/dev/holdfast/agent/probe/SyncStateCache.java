@@ -1,7 +1,6 @@
 package dev.holdfast.agent.probe;
 
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.command.RoleAssignment;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.model.network.Endpoint;
@@ -37,8 +36,7 @@ final class SyncStateCache {
     }
 
     private Optional<Boolean> queryUpstream() {
-        Optional<Endpoint> upstream =
-                executor.record().assignment().flatMap(RoleAssignment::upstream).map(RoleAssignment.Upstream::address);
+        Optional<Endpoint> upstream = executor.record().upstreamAddress();
         try {
             return upstream.isEmpty()
                     ? Optional.empty()

@@ -21,10 +21,7 @@ public final class SystemdScope {
 
     private static final int MAX_WEIGHT = 10_000;
 
-    /**
-     * The unit name includes the PID, because leftover processes keep an earlier unit alive, and unit names must be
-     * unique.
-     */
+    /** Unit names must be unique, and leftover processes keep an earlier unit alive, so the name includes the PID. */
     private static final String RUN_IN_SCOPE =
             "exec systemd-run --scope --quiet --collect --unit=\"holdfast-$0-$$\" \"$@\"";
 

@@ -35,11 +35,7 @@ public final class UnprivilegedUser {
     private final Path directory;
     private final Optional<String> runAs;
 
-    /**
-     * Creates the selector.
-     *
-     * @param runAs empty for the owner of the directory
-     */
+    /** An empty {@code runAs} selects the owner of the directory. */
     public UnprivilegedUser(Path directory, Optional<String> runAs) {
         this.directory = directory;
         this.runAs = runAs;
@@ -49,9 +45,7 @@ public final class UnprivilegedUser {
         return ownerUid(Path.of("/proc/self").toRealPath()) == ROOT;
     }
 
-    /**
-     * Returns a command prefix that switches the user. It replaces itself with the command, so the PID does not change.
-     */
+    /** Returns a command prefix that switches the user and then executes the command with the same PID. */
     public List<String> commandPrefix() throws IOException {
         if (!isAgentRoot()) {
             return List.of();

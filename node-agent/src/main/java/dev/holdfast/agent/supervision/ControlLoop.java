@@ -2,7 +2,6 @@ package dev.holdfast.agent.supervision;
 
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,22 +14,20 @@ public final class ControlLoop implements AutoCloseable {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+    private final String threadName;
     private final Runnable task;
     private final Duration interval;
-    private final ThreadFactory threads;
     private final Semaphore triggers = new Semaphore(0);
     private @Nullable Thread thread;
 
-    public ControlLoop(Runnable task, Duration interval, ThreadFactory threads) {
+    public ControlLoop(String threadName, Duration interval, Runnable task) {
+        this.threadName = threadName;
         this.task = task;
         this.interval = interval;
-        this.threads = threads;
     }
 
     public synchronized void start() {
-        Thread started = threads.newThread(this::run);
-        thread = started;
-        started.start();
+        thread = Thread.ofPlatform().name(threadName).start(this::run);
     }
 
     public void trigger() {
@@ -58,8 +55,7 @@ public final class ControlLoop implements AutoCloseable {
                 log.error("Unexpected error in a control loop", e);
             }
             try {
-                boolean triggered = triggers.tryAcquire(interval.toMillis(), TimeUnit.MILLISECONDS);
-                if (triggered) {
+                if (triggers.tryAcquire(interval.toMillis(), TimeUnit.MILLISECONDS)) {
                     triggers.drainPermits();
                 }
             } catch (InterruptedException e) {

@@ -2,7 +2,6 @@ package dev.holdfast.agent.supervision;
 
 import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.command.RoleAssignment;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -39,8 +38,7 @@ public final class DriftMonitor {
 
             engine.auditServer();
             if (record.servesAsPrimary()) {
-                engine.auditDurability(
-                        record.assignment().flatMap(RoleAssignment::synchronous).orElse(SyncQuorum.NONE));
+                engine.auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE));
             }
 
         } catch (PostgresException e) {

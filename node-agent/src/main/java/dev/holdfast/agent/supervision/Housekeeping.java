@@ -15,12 +15,7 @@ public final class Housekeeping {
     private final Duration retention;
     private final int maxCopies;
 
-    /**
-     * Creates the tasks.
-     *
-     * @param retention how long replaced data directories are retained
-     * @param maxCopies the maximum number of retained directories
-     */
+    /** At most {@code maxCopies} replaced data directories are retained, each for {@code retention}. */
     public Housekeeping(PostgresEngine engine, Duration retention, int maxCopies) {
         this.engine = engine;
         this.retention = retention;

@@ -38,17 +38,14 @@ public final class PauseDetector {
     /** Reads the clocks. After a gap, the node's role is unverified until {@link #confirmRole}. */
     public synchronized void check() {
         Reading now = readClocks();
-        Optional<Gap> gap = ClockGap.detectBetween(last, now, tolerance);
+        Optional<Gap> detected = ClockGap.detectBetween(last, now, tolerance);
         last = now;
-        if (gap.isPresent()) {
+        if (detected.isPresent()) {
+            Gap gap = detected.get();
             pauseCount++;
-            lastPause = Optional.of(
-                    new ProcessPause(now.wall(), gap.get().duration(), gap.get().clockMovedBy()));
+            lastPause = Optional.of(new ProcessPause(now.wall(), gap.duration(), gap.clockMovedBy()));
             unverifiedSince = OptionalLong.of(now.nanos());
-            log.warn(
-                    "Detected a pause of {} (wall clock skew {})",
-                    gap.get().duration(),
-                    gap.get().clockMovedBy());
+            log.warn("Detected a pause of {} (wall clock skew {})", gap.duration(), gap.clockMovedBy());
         }
     }
 

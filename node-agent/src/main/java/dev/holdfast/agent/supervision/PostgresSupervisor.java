@@ -70,9 +70,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         return status;
     }
 
-    /**
-     * Returns whether the server must not serve. A primary that is stepping down may serve until its shutdown starts.
-     */
+    /** Returns whether the server must not serve. A primary that is stepping down serves until its shutdown starts. */
     public boolean isFenced(AgentRecord record) {
         return record.fenced().isPresent() && !(executor.isSteppingDown() && engine.isReady());
     }
@@ -186,11 +184,7 @@ public final class PostgresSupervisor implements AutoCloseable {
             case START_STANDBY ->
                 executor.runIfIdle(
                         "start the standby",
-                        current -> engine.restoreStandby(
-                                current.assignment()
-                                        .flatMap(RoleAssignment::upstream)
-                                        .map(RoleAssignment.Upstream::address),
-                                current.accepted()));
+                        current -> engine.restoreStandby(current.upstreamAddress(), current.accepted()));
             case MARK_AS_STANDBY -> {
                 // Only when idle, because a command may be about to start it as a primary.
                 executor.runIfIdle("mark the stopped server as a standby", current -> engine.markAsStandby());
@@ -210,8 +204,7 @@ public final class PostgresSupervisor implements AutoCloseable {
             unverifiedSince.ifPresent(pauseDetector::confirmRole); // Only a serving primary must verify its role.
             return;
         }
-        SyncQuorum quorum =
-                record.assignment().flatMap(RoleAssignment::synchronous).orElse(SyncQuorum.NONE);
+        SyncQuorum quorum = record.syncQuorum().orElse(SyncQuorum.NONE);
         boolean clientsBlocked = engine.areClientsBlocked();
         boolean quorumConfirmed = isConfirmedByQuorum(unverifiedSince, clientsBlocked, quorum, observed);
         IsolationDecider.Step step = IsolationDecider.decide(
@@ -230,7 +223,7 @@ public final class PostgresSupervisor implements AutoCloseable {
                 } else {
                     executor.runIfIdle(
                             "block clients until the primary role is confirmed",
-                            current -> engine.blockClients(current.assignment().flatMap(RoleAssignment::synchronous)));
+                            current -> engine.blockClients(current.syncQuorum()));
                 }
             }
             case FENCE ->
@@ -238,9 +231,7 @@ public final class PostgresSupervisor implements AutoCloseable {
                         + timings.isolationTimeout().toMillis() + " ms");
         }
         if (clientsBlocked && quorumConfirmed && idle) {
-            executor.runIfIdle(
-                    "unblock clients",
-                    current -> engine.unblockClients(current.assignment().flatMap(RoleAssignment::synchronous)));
+            executor.runIfIdle("unblock clients", current -> engine.unblockClients(current.syncQuorum()));
         }
     }
 

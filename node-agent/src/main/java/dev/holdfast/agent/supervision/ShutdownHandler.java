@@ -5,9 +5,7 @@ import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stops the server when the agent shuts down, if that is configured. If the agent is killed, the server keeps running.
- */
+/** Stops the server when the agent shuts down, if configured. If the agent is killed, the server keeps running. */
 public final class ShutdownHandler implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ShutdownHandler.class);
@@ -15,11 +13,6 @@ public final class ShutdownHandler implements AutoCloseable {
     private final PostgresEngine engine;
     private final boolean stopsServer;
 
-    /**
-     * Creates the handler.
-     *
-     * @param stopsServer if false, the server keeps running without an agent
-     */
     public ShutdownHandler(PostgresEngine engine, boolean stopsServer) {
         this.engine = engine;
         this.stopsServer = stopsServer;

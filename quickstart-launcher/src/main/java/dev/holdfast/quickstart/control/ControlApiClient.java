@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A client for the part of the public control API that the quickstart needs. It uses the gateway's API proxy, like any
@@ -37,11 +39,7 @@ public final class ControlApiClient {
     private final String token;
     private final Supplier<String> newKey;
 
-    /**
-     * Creates the client.
-     *
-     * @param newKey generates an {@code Idempotency-Key}
-     */
+    /** {@code newKey} generates each {@code Idempotency-Key}. */
     public ControlApiClient(HttpClient client, URI control, String token, Supplier<String> newKey) {
         this.client = client;
         this.control = control;
@@ -61,22 +59,37 @@ public final class ControlApiClient {
     /** Creates or replaces the resource. With {@code version}, succeeds only if that is the current version. */
     public void put(String path, JsonNode declaration, Optional<Long> version)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = requestBuilder(path)
-                .header("Content-Type", "application/json")
-                .header("Idempotency-Key", newKey.get())
-                .PUT(BodyPublishers.ofString(JSON.writeValueAsString(declaration)));
+        HttpRequest.Builder request = writeRequest("PUT", path, declaration);
         version.ifPresent(number -> request.header("If-Match", "\"" + number + "\""));
         requireSuccess("PUT " + path, send(request.build()));
     }
 
+    /** Creates the resource unless it exists. */
+    public void putIfAbsent(String path, JsonNode declaration) throws IOException, InterruptedException {
+        if (get(path).isEmpty()) {
+            put(path, declaration, Optional.empty());
+        }
+    }
+
+    /** Creates the resource, or applies {@code update} to its declaration and stores the result if it differs. */
+    public void putOrUpdate(String path, JsonNode initial, Consumer<ObjectNode> update)
+            throws IOException, InterruptedException {
+        Optional<JsonNode> existing = get(path);
+        if (existing.isEmpty()) {
+            put(path, initial, Optional.empty());
+            return;
+        }
+        JsonNode current = existing.get();
+        ObjectNode declaration = (ObjectNode) current.path("declaration").deepCopy();
+        update.accept(declaration);
+        if (!declaration.equals(current.path("declaration"))) {
+            put(path, declaration, Optional.of(current.path("version").asLong()));
+        }
+    }
+
     /** Creates a resource or starts an operation. */
     public void post(String path, JsonNode document) throws IOException, InterruptedException {
-        HttpRequest request = requestBuilder(path)
-                .header("Content-Type", "application/json")
-                .header("Idempotency-Key", newKey.get())
-                .POST(BodyPublishers.ofString(JSON.writeValueAsString(document)))
-                .build();
-        requireSuccess("POST " + path, send(request));
+        requireSuccess("POST " + path, send(writeRequest("POST", path, document).build()));
     }
 
     /** Retries the request with the same idempotency key while the response is 503. */
@@ -87,6 +100,13 @@ public final class ControlApiClient {
             response = client.send(request, BodyHandlers.ofString());
         }
         return response;
+    }
+
+    private HttpRequest.Builder writeRequest(String method, String path, JsonNode body) {
+        return requestBuilder(path)
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", newKey.get())
+                .method(method, BodyPublishers.ofString(JSON.writeValueAsString(body)));
     }
 
     private HttpRequest.Builder requestBuilder(String path) {

@@ -12,10 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The data directory of one quickstart. It is created with owner-only permissions, and is locked while this object is
- * open.
- */
+/** The data directory of one quickstart. Created with owner-only permissions, and locked while this is open. */
 public final class DataDirectory implements AutoCloseable {
 
     private final Path root;

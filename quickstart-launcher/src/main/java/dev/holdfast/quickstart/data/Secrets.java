@@ -4,18 +4,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The tokens and passwords of one quickstart. Each is generated once and stored in a file that only its owner can read.
- */
+/** The tokens and passwords of one quickstart. Each is generated once and stored in an owner-only file. */
 public final class Secrets {
 
     /** Names of the user tokens. Each has the scope of the same name. */
@@ -78,11 +73,6 @@ public final class Secrets {
     }
 
     private static String sha256(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return Digest.sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -46,18 +45,7 @@ public final class DatabaseCluster {
 
     /** Declares the cluster if it is missing, and otherwise only updates its addresses. Its region must exist. */
     public void declare() throws IOException, InterruptedException {
-        Optional<JsonNode> existing = api.get(PATH);
-        if (existing.isEmpty()) {
-            api.put(PATH, declaration(), Optional.empty());
-            return;
-        }
-        ObjectNode declaration = (ObjectNode) existing.get().path("declaration").deepCopy();
-        if (updateAddresses(declaration)) {
-            api.put(
-                    PATH,
-                    declaration,
-                    Optional.of(existing.get().path("version").asLong()));
-        }
+        api.putOrUpdate(PATH, declaration(), this::updateAddresses);
     }
 
     /**
@@ -124,9 +112,7 @@ public final class DatabaseCluster {
                 .put("agent", "127.0.0.1:" + ports.agent(number));
     }
 
-    /** Returns whether any address changed. */
-    private boolean updateAddresses(ObjectNode declaration) {
-        JsonNode before = declaration.deepCopy();
+    private void updateAddresses(ObjectNode declaration) {
         if (declaration.path("postgresql").path("listeners") instanceof ObjectNode listeners) {
             putListeners(listeners);
         }
@@ -136,6 +122,5 @@ public final class DatabaseCluster {
                 putAddresses((ObjectNode) node, number);
             }
         }
-        return !declaration.equals(before);
     }
 }

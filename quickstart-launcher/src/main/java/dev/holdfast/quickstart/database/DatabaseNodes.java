@@ -6,10 +6,10 @@ import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The nodes of the sample database. Each is an agent that runs its own PostgreSQL server. */
 public final class DatabaseNodes {
@@ -20,32 +20,26 @@ public final class DatabaseNodes {
     private DatabaseNodes() {}
 
     public static List<String> names() {
-        List<String> names = new ArrayList<>();
-        for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
-            names.add(Layout.databaseNode(number));
-        }
-        return List.copyOf(names);
+        return IntStream.rangeClosed(1, Ports.DATABASE_NODES)
+                .mapToObj(Layout::databaseNode)
+                .toList();
     }
 
-    /**
-     * Returns the settings of the agent with this number.
-     *
-     * @param binDir the directory with {@code postgres} and {@code initdb}
-     */
+    /** Returns the settings of an agent that runs the {@code postgres} and {@code initdb} in {@code binDir}. */
     public static Map<String, Object> settings(
             int number, DataDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
         String node = Layout.databaseNode(number);
+        Path directory = data.subdirectory(node);
         Map<String, Object> settings = new HashMap<>();
         settings.put("server.port", ports.agent(number));
         settings.put("holdfast.agent.cluster", DatabaseCluster.ID);
         settings.put("holdfast.agent.node", node);
         settings.put(
-                "holdfast.agent.state-directory",
-                data.subdirectory(node).resolve("agent").toString());
+                "holdfast.agent.state-directory", directory.resolve("agent").toString());
         settings.put("holdfast.agent.stop-with-agent", true);
         settings.put(
                 "holdfast.agent.postgres.data-directory",
-                data.subdirectory(node).resolve("data").toString());
+                directory.resolve("data").toString());
         settings.put("holdfast.agent.postgres.bin-dir", binDir.toString());
         settings.put("holdfast.agent.postgres.port", ports.database(number));
         settings.put("holdfast.agent.postgres.listen-addresses", "127.0.0.1");

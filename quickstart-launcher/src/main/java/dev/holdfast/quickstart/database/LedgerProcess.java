@@ -19,11 +19,7 @@ public final class LedgerProcess {
 
     private LedgerProcess() {}
 
-    /**
-     * Returns the process definition.
-     *
-     * @param jar the launcher's jar, which contains {@link Ledger}
-     */
+    /** Returns the definition of a process that runs the ledger from the launcher's jar. */
     public static ProcessDefinition definition(Path jar, DataDirectory data, Secrets secrets, Ports ports)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(Jvm.executable()));

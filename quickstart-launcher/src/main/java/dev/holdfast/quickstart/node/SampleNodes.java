@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Defines the processes of the sample nodes, which are spread over two zones. */
 public final class SampleNodes {
@@ -29,18 +31,24 @@ public final class SampleNodes {
     }
 
     public static List<String> names() {
-        List<String> names = new ArrayList<>();
-        for (int number = 1; number <= Ports.SAMPLE_NODES; number++) {
-            names.add(name(number));
-        }
-        return List.copyOf(names);
+        return IntStream.rangeClosed(1, Ports.SAMPLE_NODES)
+                .mapToObj(SampleNodes::name)
+                .toList();
     }
 
     public static String zone(int number) {
         return ZONES.get((number - 1) % ZONES.size());
     }
 
-    /** Returns the command line of a sample node. */
+    /** Adds a health check that detects a frozen node within 3 × interval + timeout = 1.8 s. */
+    public static void putHealthCheck(ObjectNode cluster) {
+        cluster.putObject("check")
+                .put("type", "HTTP")
+                .put("path", "/health")
+                .put("interval", "500ms")
+                .put("timeout", "300ms");
+    }
+
     public static List<String> command(String jar, String name, String zone, String port) {
         List<String> command = new ArrayList<>(List.of(Jvm.executable()));
         command.addAll(Jvm.COMMON_OPTIONS);
@@ -53,11 +61,7 @@ public final class SampleNodes {
         return List.copyOf(command);
     }
 
-    /**
-     * Defines the first {@code count} nodes.
-     *
-     * @param jar the launcher's jar, which contains {@link SampleNode}
-     */
+    /** Defines the first {@code count} nodes, which run {@link SampleNode} from the launcher's jar. */
     public static List<ProcessDefinition> processDefinitions(
             int count, Path jar, DataDirectory data, Ports ports, HttpClient client) {
         List<ProcessDefinition> processes = new ArrayList<>();

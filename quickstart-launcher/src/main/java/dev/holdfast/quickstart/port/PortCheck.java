@@ -6,6 +6,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,7 +18,7 @@ public final class PortCheck {
 
     /** Returns a message with one line per busy port and one with the remedy, or empty if all ports are free. */
     public static Optional<String> findBusy(Ports ports) throws IOException {
-        List<RequiredPort> busy = new java.util.ArrayList<>();
+        List<RequiredPort> busy = new ArrayList<>();
         for (RequiredPort required : ports.requiredPorts()) {
             if (isBusy(required.port())) {
                 busy.add(required);

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ports of one quickstart.
- *
- * @param offset added to each default port, so that several quickstarts can run on one machine
+ * The ports of one quickstart. The offset is added to each default, so that several can run on one machine. Regions,
+ * nodes and observers are numbered from 1.
  */
 public record Ports(int offset) {
 
@@ -39,7 +38,7 @@ public record Ports(int offset) {
         return 9000 + offset;
     }
 
-    /** Returns the data port of a region's gateway. Numbers start at 1. */
+    /** Returns the data port of a region's gateway. */
     public int regionalGateway(int number) {
         return 8090 + number + offset;
     }
@@ -49,7 +48,7 @@ public record Ports(int offset) {
         return 9000 + number + offset;
     }
 
-    /** Returns the port of a region's host agent. Numbers start at 1. */
+    /** Returns the port of a region's host agent. */
     public int host(int number) {
         return 9410 + number + offset;
     }
@@ -63,7 +62,6 @@ public record Ports(int offset) {
         return 9101 + offset;
     }
 
-    /** Returns the port of an observer. Numbers start at 1. */
     public int health(int observer) {
         return 9200 + observer + offset;
     }
@@ -76,17 +74,16 @@ public record Ports(int offset) {
         return 9432 + offset;
     }
 
-    /** Returns the port of a sample node. Numbers start at 1. */
     public int node(int number) {
         return 8080 + number + offset;
     }
 
-    /** Returns the agent port of a database node. Numbers start at 1. */
+    /** Returns the agent port of a database node. */
     public int agent(int number) {
         return 9400 + number + offset;
     }
 
-    /** Returns the PostgreSQL port of a database node. Numbers start at 1. */
+    /** Returns the PostgreSQL port of a database node. */
     public int database(int number) {
         return 9440 + number + offset;
     }
@@ -106,7 +103,6 @@ public record Ports(int offset) {
         return RESTART_HOOK + offset;
     }
 
-    /** Returns all ports with their purposes. */
     public List<RequiredPort> requiredPorts() {
         List<RequiredPort> required = new ArrayList<>();
         required.add(new RequiredPort(gateway(), "the gateway"));

@@ -73,14 +73,13 @@ public final class EmbeddedStore {
         return binaries.binDir();
     }
 
-    /** Returns the server's process definition. */
     public ProcessDefinition processDefinition() throws IOException {
         List<String> command = new ArrayList<>(userPrefix);
         command.add(binaries.programPath("postgres"));
         command.addAll(List.of("-D", dataDirectory().toString(), "-p", Integer.toString(port)));
         // No Unix-domain socket: its directory would have to be short, writable and private.
         command.addAll(List.of("-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories="));
-        PGSimpleDataSource superuser = newDataSource(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER);
+        PGSimpleDataSource superuser = superuserDataSource();
         return new ProcessDefinition(
                 PROCESS,
                 port,
@@ -96,8 +95,7 @@ public final class EmbeddedStore {
     /** Creates the services' role and database in the running server, unless they exist. */
     public void createDatabase() throws IOException, SQLException {
         String password = secrets.get(Secrets.POSTGRES_HOLDFAST);
-        try (Connection connection = newDataSource(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER)
-                        .getConnection();
+        try (Connection connection = superuserDataSource().getConnection();
                 Statement statement = connection.createStatement()) {
             if (!returnsRows(statement, "SELECT 1 FROM pg_roles WHERE rolname = '" + ROLE + "'")) {
                 statement.execute("CREATE ROLE " + ROLE + " LOGIN");
@@ -124,10 +122,7 @@ public final class EmbeddedStore {
         return data.file("postgres-" + MAJOR_VERSION);
     }
 
-    /**
-     * Initializes a staging directory and renames it when it is complete, so that an interrupted start leaves no
-     * partial data directory.
-     */
+    /** Initializes and then renames a staging directory, so that an interruption leaves no partial data directory. */
     private void initialize(ProcessSupervisor supervisor)
             throws IOException, InterruptedException, ProcessFailedException {
         Path staging = data.file("postgres-" + MAJOR_VERSION + ".new");
@@ -147,13 +142,13 @@ public final class EmbeddedStore {
         Files.move(staging, dataDirectory(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private PGSimpleDataSource newDataSource(String role, String secret, String database) throws IOException {
+    private PGSimpleDataSource superuserDataSource() throws IOException {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setServerNames(new String[] {"127.0.0.1"});
         source.setPortNumbers(new int[] {port});
-        source.setDatabaseName(database);
-        source.setUser(role);
-        source.setPassword(secrets.get(secret));
+        source.setDatabaseName(SUPERUSER);
+        source.setUser(SUPERUSER);
+        source.setPassword(secrets.get(Secrets.POSTGRES_SUPERUSER));
         source.setLoginTimeout(2);
         return source;
     }

@@ -38,7 +38,6 @@ public final class PostgresBinaries {
         return new PostgresBinaries(directory);
     }
 
-    /** Returns the directory with the binaries. */
     public Path binDir() {
         return directory.resolve("bin");
     }

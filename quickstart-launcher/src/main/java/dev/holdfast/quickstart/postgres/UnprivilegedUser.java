@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Lets root run PostgreSQL, which does not run as root. The server runs unmapped in a user namespace, and its files
@@ -25,7 +24,7 @@ final class UnprivilegedUser {
         if (!isRoot()) {
             return List.of();
         }
-        if (!isUsable(IN_USER_NAMESPACE)) {
+        if (!canCreateUserNamespace()) {
             throw new ProcessFailedException(
                     "PostgreSQL cannot run as root, and this system does not allow user namespaces"
                             + " (\"unshare --user\" failed). Run ./quickstart as another user.");
@@ -38,10 +37,9 @@ final class UnprivilegedUser {
                 .equals(0);
     }
 
-    private static boolean isUsable(List<String> prefix) throws InterruptedException {
+    private static boolean canCreateUserNamespace() throws InterruptedException {
         try {
-            Process probe = new ProcessBuilder(
-                            Stream.concat(prefix.stream(), Stream.of("true")).toList())
+            Process probe = new ProcessBuilder("unshare", "--user", "true")
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -18,7 +18,6 @@ public final class Jvm {
 
     private Jvm() {}
 
-    /** Returns the path of the {@code java} executable. */
     public static String executable() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }

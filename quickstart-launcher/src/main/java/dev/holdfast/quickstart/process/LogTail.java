@@ -23,9 +23,7 @@ public final class LogTail {
 
     private LogTail() {}
 
-    /**
-     * Returns the log's path and its last lines, indented. Never throws, because it is used to explain another failure.
-     */
+    /** Returns the log's path and its last lines, indented. Never throws, because it explains another failure. */
     public static String of(Path log) {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             file.seek(Math.max(0, file.length() - MAX_BYTES));

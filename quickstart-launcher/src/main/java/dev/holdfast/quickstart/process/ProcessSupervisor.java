@@ -175,9 +175,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         awaitReady(name, timeout);
     }
 
-    /**
-     * Stops all processes, one group at a time, and prevents further starts. Processes in no group are stopped last.
-     */
+    /** Stops all processes group by group, and prevents further starts. Processes in no group stop last. */
     public void stopAll(List<List<String>> stopOrder) throws IOException, InterruptedException {
         List<List<SupervisedProcess>> groups = new ArrayList<>();
         synchronized (this) {

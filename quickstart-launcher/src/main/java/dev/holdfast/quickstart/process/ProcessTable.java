@@ -29,18 +29,15 @@ final class ProcessTable {
 
     /** Replaces both files, each atomically. */
     void write(List<RunningProcess> running) throws IOException {
+        List<StartTimeEntry> times = running.stream()
+                .map(each -> new StartTimeEntry(each.name(), each.pid(), each.startedAtMillis()))
+                .toList();
+        List<ProcessEntry> entries = running.stream()
+                .map(each -> new ProcessEntry(each.name(), each.pid(), each.port()))
+                .toList();
+        OwnerOnlyFile.write(startTimes, JSON.writeValueAsString(times));
         OwnerOnlyFile.write(
-                startTimes,
-                JSON.writeValueAsString(running.stream()
-                        .map(each -> new StartTimeEntry(each.name(), each.pid(), each.startedAtMillis()))
-                        .toList()));
-        OwnerOnlyFile.write(
-                processes,
-                JSON.writerWithDefaultPrettyPrinter()
-                                .writeValueAsString(running.stream()
-                                        .map(each -> new ProcessEntry(each.name(), each.pid(), each.port()))
-                                        .toList())
-                        + System.lineSeparator());
+                processes, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(entries) + System.lineSeparator());
     }
 
     /** Returns the entries of the previous launcher, which are empty after a clean shutdown. */
@@ -56,10 +53,6 @@ final class ProcessTable {
     /** An entry of {@code processes.json}. */
     record ProcessEntry(String name, long pid, int port) {}
 
-    /**
-     * A process and the start time that the operating system reports.
-     *
-     * @param startedAtMillis since the Unix epoch; 0 if unknown
-     */
+    /** A process and the start time that the operating system reports, in Unix milliseconds; 0 if unknown. */
     record StartTimeEntry(String name, long pid, long startedAtMillis) {}
 }

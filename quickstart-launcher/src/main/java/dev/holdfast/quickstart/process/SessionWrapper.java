@@ -4,8 +4,8 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Starts a command in its own session, so that Ctrl-C reaches only the launcher, which then stops everything in
@@ -18,20 +18,18 @@ final class SessionWrapper {
     /** Returns the command with a prefix that creates a session, or unchanged if the system has no tool for that. */
     static List<String> wrap(List<String> command) {
         List<String> wrapped = new ArrayList<>();
-        if (findOnPath("setsid").isPresent()) {
+        if (isOnPath("setsid")) {
             wrapped.add("setsid");
-        } else if (findOnPath("perl").isPresent()) {
+        } else if (isOnPath("perl")) {
             wrapped.addAll(List.of("perl", "-MPOSIX=setsid", "-e", "setsid(); exec @ARGV or die $!", "--"));
         }
         wrapped.addAll(command);
         return wrapped;
     }
 
-    private static Optional<Path> findOnPath(String program) {
+    private static boolean isOnPath(String program) {
         String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
-        return List.of(path.split(File.pathSeparator)).stream()
-                .map(directory -> Path.of(directory, program))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return Arrays.stream(path.split(File.pathSeparator))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 }

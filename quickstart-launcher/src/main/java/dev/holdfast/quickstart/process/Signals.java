@@ -1,7 +1,6 @@
 package dev.holdfast.quickstart.process;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -12,20 +11,11 @@ final class Signals {
 
     private Signals() {}
 
-    /**
-     * Sends the signal, and then SIGCONT so that a stopped process can handle it. Has no effect on a process that has
-     * exited.
-     */
+    /** Sends the signal, and then SIGCONT so that a stopped process can handle it. Ignores an exited process. */
     static void requestStop(ProcessHandle process, String signal) throws IOException, InterruptedException {
         if (process.isAlive()) {
-            List<String> command = new ArrayList<>();
-            command.add("/bin/sh");
-            command.add("-c");
-            command.add("kill -s \"$2\" \"$1\"; kill -s CONT \"$1\"");
-            command.add("sh");
-            command.add(Long.toString(process.pid()));
-            command.add(signal);
-            new ProcessBuilder(command)
+            String script = "kill -s \"$2\" \"$1\"; kill -s CONT \"$1\"";
+            new ProcessBuilder("/bin/sh", "-c", script, "sh", Long.toString(process.pid()), signal)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()

@@ -56,7 +56,6 @@ public record Layout(int regions, boolean database, boolean compact) {
         return isMultiRegion() && number > regions ? "elsewhere" : regionNames().get(Math.min(number, regions) - 1);
     }
 
-    /** Returns the process name of a region's gateway. */
     public static String gatewayName(String region) {
         return "gateway-" + region;
     }

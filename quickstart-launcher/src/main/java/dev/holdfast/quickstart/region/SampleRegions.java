@@ -43,43 +43,38 @@ public final class SampleRegions {
     private final ControlApiClient api;
     private final Layout layout;
     private final Ports ports;
-    private final Release release;
+    private final URI artifactUrl;
+    private final String artifactSha256;
     private final LongSupplier nanoClock;
 
-    /**
-     * The artifact of the sample nodes.
-     *
-     * @param url from which hosts download it
-     */
-    public record Release(URI url, String sha256) {}
-
-    public SampleRegions(ControlApiClient api, Layout layout, Ports ports, Release release, LongSupplier nanoClock) {
+    public SampleRegions(
+            ControlApiClient api,
+            Layout layout,
+            Ports ports,
+            URI artifactUrl,
+            String artifactSha256,
+            LongSupplier nanoClock) {
         this.api = api;
         this.layout = layout;
         this.ports = ports;
-        this.release = release;
+        this.artifactUrl = artifactUrl;
+        this.artifactSha256 = artifactSha256;
         this.nanoClock = nanoClock;
     }
 
     /** Declares missing resources, and deploys the sample application unless the current build is deployed. */
     public void declare() throws IOException, InterruptedException {
         for (String region : layout.regionNames()) {
-            declare("/api/v1/regions/" + region, JSON.valueToTree(Map.of("zones", List.of(ZONE))));
+            api.putIfAbsent("/api/v1/regions/" + region, JSON.valueToTree(Map.of("zones", List.of(ZONE))));
         }
         api.put("/api/v1/clusters/gateways", gatewaysDeclaration(), Optional.empty());
         for (String region : layout.regionNames()) {
             api.put("/api/v1/hosts/" + Layout.hostName(region), hostDeclaration(region), Optional.empty());
         }
-        declare("/api/v1/clusters/sample", clusterDeclaration());
-        declare(APPLICATION, applicationDeclaration());
+        api.putIfAbsent("/api/v1/clusters/sample", clusterDeclaration());
+        api.putIfAbsent(APPLICATION, applicationDeclaration());
         if (!isDeployed()) {
             api.post(DEPLOYMENTS, deploymentRequest());
-        }
-    }
-
-    private void declare(String path, JsonNode declaration) throws IOException, InterruptedException {
-        if (api.get(path).isEmpty()) {
-            api.put(path, declaration, Optional.empty());
         }
     }
 
@@ -119,11 +114,7 @@ public final class SampleRegions {
 
     private JsonNode gatewaysDeclaration() {
         ObjectNode cluster = JSON.createObjectNode();
-        cluster.putObject("check")
-                .put("type", "HTTP")
-                .put("path", "/health")
-                .put("interval", "500ms")
-                .put("timeout", "300ms");
+        SampleNodes.putHealthCheck(cluster);
         ArrayNode nodes = cluster.putArray("nodes");
         for (String region : layout.regionNames()) {
             nodes.addObject()
@@ -152,11 +143,7 @@ public final class SampleRegions {
     private static JsonNode clusterDeclaration() {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putArray("routes").addObject().put("host", "*").put("pathPrefix", "/");
-        cluster.putObject("check")
-                .put("type", "HTTP")
-                .put("path", "/health")
-                .put("interval", "500ms")
-                .put("timeout", "300ms");
+        SampleNodes.putHealthCheck(cluster);
         cluster.putObject("balancing").putObject("regions").put("policy", "LOCAL");
         cluster.putObject("limits").put("nodeRate", 1000);
         return cluster;
@@ -172,19 +159,15 @@ public final class SampleRegions {
     private boolean isDeployed() throws IOException, InterruptedException {
         return api.get(DEPLOYMENTS + "?application=sample&limit=1").stream()
                 .flatMap(found -> found.path("items").valueStream())
-                .anyMatch(newest -> newest.path("release")
-                        .path("artifact")
-                        .path("sha256")
-                        .asString()
-                        .equals(release.sha256()));
+                .map(newest -> newest.at("/release/artifact/sha256").asString())
+                .anyMatch(artifactSha256::equals);
     }
 
     private JsonNode deploymentRequest() {
         ObjectNode deployment = JSON.createObjectNode().put("application", "sample");
-        ObjectNode releaseNode =
-                deployment.putObject("release").put("version", release.sha256().substring(0, 12));
-        releaseNode.putObject("artifact").put("url", release.url().toString()).put("sha256", release.sha256());
-        ArrayNode command = releaseNode.putArray("command");
+        ObjectNode release = deployment.putObject("release").put("version", artifactSha256.substring(0, 12));
+        release.putObject("artifact").put("url", artifactUrl.toString()).put("sha256", artifactSha256);
+        ArrayNode command = release.putArray("command");
         SampleNodes.command("{artifact}", "{node}", "{region}", "{port}").forEach(command::add);
         return deployment;
     }

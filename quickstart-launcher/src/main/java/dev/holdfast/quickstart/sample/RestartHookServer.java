@@ -64,11 +64,7 @@ public final class RestartHookServer implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
 
-    /**
-     * Binds the port and starts serving.
-     *
-     * @param artifact the jar of the sample nodes
-     */
+    /** Binds the port and starts serving. The artifact is the jar of the sample nodes. */
     public RestartHookServer(
             int port,
             String token,

@@ -43,48 +43,26 @@ public final class SampleCluster {
     private final ControlApiClient api;
     private final HttpClient client;
     private final Ports ports;
-    private final Hook restartHook;
+    private final String hookUrl;
+    private final String hookAuthorization;
     private final LongSupplier nanoClock;
 
-    /**
-     * The restart hook to declare.
-     *
-     * @param url with {@code {node}} in place of the node's name
-     * @param authorization the secret
-     */
-    public record Hook(String url, String authorization) {}
-
-    /**
-     * Creates the cluster definition.
-     *
-     * @param client sends requests to the sample nodes through the gateway
-     */
+    /** {@code client} sends requests to the sample nodes through the gateway. */
     public SampleCluster(
-            ControlApiClient api, HttpClient client, Ports ports, Hook restartHook, LongSupplier nanoClock) {
+            ControlApiClient api, HttpClient client, Ports ports, String hookToken, LongSupplier nanoClock) {
         this.client = client;
         this.ports = ports;
-        this.restartHook = restartHook;
+        this.hookUrl = RestartHookServer.url(ports.restartHook());
+        this.hookAuthorization = RestartHookServer.authorizationHeader(hookToken);
         this.nanoClock = nanoClock;
         this.api = api;
     }
 
     /** Declares missing resources, and otherwise only updates addresses. */
     public void declare(int nodeCount) throws IOException, InterruptedException {
-        if (api.get(REGION_PATH).isEmpty()) {
-            api.put(REGION_PATH, regionDeclaration(), Optional.empty());
-        }
-        Optional<JsonNode> existing = api.get(CLUSTER_PATH);
-        if (existing.isEmpty()) {
-            api.put(CLUSTER_PATH, clusterDeclaration(nodeCount), Optional.empty());
-            return;
-        }
-        ObjectNode declaration = (ObjectNode) existing.get().path("declaration").deepCopy();
-        if (updateAddresses(declaration)) {
-            api.put(
-                    CLUSTER_PATH,
-                    declaration,
-                    Optional.of(existing.get().path("version").asLong()));
-        }
+        api.putIfAbsent(
+                REGION_PATH, JSON.valueToTree(Map.of("displayName", "This machine", "zones", SampleNodes.ZONES)));
+        api.putOrUpdate(CLUSTER_PATH, clusterDeclaration(nodeCount), this::updateAddresses);
     }
 
     /** Returns the sample nodes that should receive traffic, which excludes those that a user has disabled. */
@@ -145,19 +123,10 @@ public final class SampleCluster {
         return String.join("; ", states);
     }
 
-    private static JsonNode regionDeclaration() {
-        return JSON.valueToTree(Map.of("displayName", "This machine", "zones", SampleNodes.ZONES));
-    }
-
     private JsonNode clusterDeclaration(int nodeCount) {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putArray("routes").addObject().put("host", "*").put("pathPrefix", "/");
-        // A frozen node is detected within 3 × interval + timeout = 1.8 s.
-        cluster.putObject("check")
-                .put("type", "HTTP")
-                .put("path", "/health")
-                .put("interval", "500ms")
-                .put("timeout", "300ms");
+        SampleNodes.putHealthCheck(cluster);
         putRestartHook(cluster.putObject("restart"));
         ArrayNode nodes = cluster.putArray("nodes");
         for (int number = 1; number <= nodeCount; number++) {
@@ -170,33 +139,28 @@ public final class SampleCluster {
         return cluster;
     }
 
-    /** Returns whether any address changed. */
-    private boolean updateAddresses(ObjectNode declaration) {
-        boolean changed = false;
+    private void updateAddresses(ObjectNode declaration) {
         for (JsonNode node : declaration.path("nodes")) {
             int number = SampleNodes.names().indexOf(node.path("id").asString()) + 1;
-            if (number > 0 && !node.path("address").asString().equals(nodeAddress(number))) {
+            if (number > 0) {
                 ((ObjectNode) node).put("address", nodeAddress(number));
-                changed = true;
             }
         }
         JsonNode hook = declaration.path("restart");
         if (hook.isObject()
                 && isOwnHook(hook.path("url").asString())
-                && !hook.path("url").asString().equals(restartHook.url())) {
+                && !hook.path("url").asString().equals(hookUrl)) {
             putRestartHook((ObjectNode) hook);
-            changed = true;
         }
-        return changed;
     }
 
     private void putRestartHook(ObjectNode hook) {
-        hook.put("url", restartHook.url()).put("authorization", restartHook.authorization());
+        hook.put("url", hookUrl).put("authorization", hookAuthorization);
     }
 
     /** Returns whether the URL refers to this hook, possibly on another port. */
     private boolean isOwnHook(String url) {
-        return withoutPort(url).equals(withoutPort(restartHook.url()));
+        return withoutPort(url).equals(withoutPort(hookUrl));
     }
 
     private static String withoutPort(String url) {

@@ -46,12 +46,7 @@ public final class AotCaches {
     /** The services whose cache matches the current build. */
     private final Set<String> prepared = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Creates the cache manager.
-     *
-     * @param home the root of the repository
-     * @param supervisor runs the processes that create the caches
-     */
+    /** {@code home} is the root of the repository. The supervisor runs the processes that create the caches. */
     public AotCaches(Path home, DataDirectory data, ProcessSupervisor supervisor, Consumer<String> progress) {
         this.home = home;
         this.data = data;
@@ -135,8 +130,7 @@ public final class AotCaches {
                 "--destination",
                 cacheDirectory(service).toString());
         run(service, extract, Map.of());
-        List<String> trainingCommand = new ArrayList<>();
-        trainingCommand.add(Jvm.executable());
+        List<String> trainingCommand = new ArrayList<>(List.of(Jvm.executable()));
         trainingCommand.addAll(training.options());
         trainingCommand.addAll(List.of("-XX:AOTCacheOutput=" + cacheFile(service), exitOption(service)));
         trainingCommand.addAll(List.of("-jar", extractedJar(service).toString()));

@@ -8,6 +8,7 @@ import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.region.Layout;
+import dev.holdfast.quickstart.service.AotCaches.TrainingRun;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -88,7 +89,6 @@ public final class Services {
         this.postgresBinDir = postgresBinDir;
     }
 
-    /** Returns the JVM options of a service. */
     public static List<String> jvmOptions(String service) {
         List<String> specific = switch (service) {
             case GATEWAY -> List.of("-Xmx384m");
@@ -102,21 +102,17 @@ public final class Services {
 
     /** Returns the jar that the build produces for a service. */
     public static Path jar(Path home, String service) {
-        String module = moduleOf(service);
+        String module = service.equals(HOST_AGENT) ? AGENT : service;
         return home.resolve(module).resolve("target").resolve(module + ".jar");
     }
 
-    private static String moduleOf(String service) {
-        return service.equals(HOST_AGENT) ? AGENT : service;
-    }
-
     /** Returns one training run per service, for creating its AOT cache. */
-    public List<AotCaches.TrainingRun> trainingRuns() throws IOException {
-        Map<String, AotCaches.TrainingRun> trainingRuns = new LinkedHashMap<>();
+    public List<TrainingRun> trainingRuns() throws IOException {
+        Map<String, TrainingRun> trainingRuns = new LinkedHashMap<>();
         for (Launch launch : launches()) {
             trainingRuns.putIfAbsent(
                     launch.service(),
-                    new AotCaches.TrainingRun(launch.service(), jvmOptions(launch.service()), environment(launch)));
+                    new TrainingRun(launch.service(), jvmOptions(launch.service()), environment(launch)));
         }
         return List.copyOf(trainingRuns.values());
     }
@@ -125,8 +121,7 @@ public final class Services {
     public List<ProcessDefinition> processDefinitions() throws IOException {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (Launch launch : launches()) {
-            List<String> command = new ArrayList<>();
-            command.add(Jvm.executable());
+            List<String> command = new ArrayList<>(List.of(Jvm.executable()));
             command.addAll(jvmOptions(launch.service()));
             command.addAll(caches.launchArguments(launch.service()));
             processes.add(toProcessDefinition(launch, command));
@@ -137,12 +132,11 @@ public final class Services {
     /** Defines the processes of the default topology: one for all services, and one for each database node. */
     public List<ProcessDefinition> compactProcesses(CompactRuntime runtime) throws IOException {
         List<Launch> launches = launches();
+        List<Launch> services = launches.stream()
+                .filter(launch -> !launch.service().equals(AGENT))
+                .toList();
         List<ProcessDefinition> processes = new ArrayList<>();
-        processes.add(combinedProcess(
-                launches.stream()
-                        .filter(launch -> !launch.service().equals(AGENT))
-                        .toList(),
-                runtime));
+        processes.add(combinedProcess(services, runtime));
         for (Launch launch : launches) {
             if (launch.service().equals(AGENT)) {
                 processes.add(toProcessDefinition(launch, runtime.agentCommand()));
@@ -188,10 +182,8 @@ public final class Services {
             launches.add(regionalGatewayLaunch(region));
             launches.add(hostAgentLaunch(region));
         }
-        if (layout.database()) {
-            for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
-                launches.add(agentLaunch(number));
-            }
+        for (int number = 1; layout.database() && number <= Ports.DATABASE_NODES; number++) {
+            launches.add(agentLaunch(number));
         }
         return launches;
     }

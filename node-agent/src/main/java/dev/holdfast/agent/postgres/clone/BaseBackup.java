@@ -35,7 +35,7 @@ final class BaseBackup {
     private static final FileAttribute<?> FILE_PERMISSIONS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    private static final int FIRST_VERSION_OF_BACKUP_START = 150_000;
+    private static final int FIRST_VERSION_OF_BACKUP_START = 15;
 
     private static final String CONTROL_FILE = "global/pg_control";
 
@@ -74,14 +74,10 @@ final class BaseBackup {
         }
     }
 
-    /**
-     * Rejects an upstream with tablespaces. A copy would need its own locations for them, and cannot share those of the
-     * original.
-     */
+    /** Rejects an upstream with tablespaces, because a copy cannot share their locations with the original. */
     static void requireNoTablespaces(PostgresClient upstream, Duration callTimeout) throws PostgresException {
-        if (upstream.queryValue(
-                        callTimeout, "SELECT 1 FROM pg_tablespace WHERE spcname NOT IN ('pg_default', 'pg_global')")
-                .isPresent()) {
+        String query = "SELECT 1 FROM pg_tablespace WHERE spcname NOT IN ('pg_default', 'pg_global')";
+        if (upstream.queryValue(callTimeout, query).isPresent()) {
             throw new PostgresException(
                     "Cannot clone an upstream that has tablespaces. Stop the agent, clone the upstream"
                             + " manually with pg_basebackup --tablespace-mapping, and restart the agent");
@@ -89,8 +85,7 @@ final class BaseBackup {
     }
 
     private void copy() throws SQLException, IOException, InterruptedException {
-        boolean hasBackupStart =
-                connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_OF_BACKUP_START / 10_000;
+        boolean hasBackupStart = connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_OF_BACKUP_START;
         // Request a fast checkpoint, because the cluster lacks a standby until the copy is complete.
         run(
                 hasBackupStart
@@ -101,23 +96,23 @@ final class BaseBackup {
                 throw new InterruptedException("The base backup was canceled");
             }
             if (entry.isDirectory()) {
-                Path directory = resolveInTarget(entry.path());
-                Files.createDirectory(directory, DIRECTORY_PERMISSIONS);
-                DurableFile.copyOwner(target, directory);
+                createDirectory(entry.path());
             } else if (!entry.path().equals(CONTROL_FILE)) {
                 copyFile(entry.path());
             }
         }
         copyFile(CONTROL_FILE); // Copied last: it must not be older than any copied page.
-        Path archiveStatus = resolveInTarget("pg_wal/archive_status");
-        Files.createDirectory(archiveStatus, DIRECTORY_PERMISSIONS);
-        DurableFile.copyOwner(target, archiveStatus);
+        createDirectory("pg_wal/archive_status");
         // Do not wait for archiving, because the copy streams its WAL.
         writeFile(
                 "backup_label",
                 hasBackupStart
                         ? "SELECT labelfile FROM pg_backup_stop(false)"
                         : "SELECT labelfile FROM pg_stop_backup(false, false)");
+    }
+
+    private void createDirectory(String path) throws IOException {
+        DurableFile.copyOwner(target, Files.createDirectory(resolveInTarget(path), DIRECTORY_PERMISSIONS));
     }
 
     private record Entry(String path, boolean isDirectory) {}

@@ -28,19 +28,19 @@ public final class DataDirectoryCopier {
     private final EngineSettings settings;
     private final PostgresBinaries binaries;
     private final DataDirectorySwap swap;
+    private final EngineSettings.Timeouts timeouts;
 
     public DataDirectoryCopier(EngineSettings settings, PostgresBinaries binaries, DataDirectorySwap swap) {
         this.settings = settings;
         this.binaries = binaries;
         this.swap = swap;
+        this.timeouts = settings.timeouts();
     }
 
-    /**
-     * Discards any previous copy. Throws, with a remedy, if the upstream cannot be cloned or there is not enough space.
-     */
+    /** Discards any previous copy. Throws, with a remedy, if the upstream cannot be cloned or does not fit. */
     public void prepareClone(PostgresClient source) throws PostgresException {
         swap.discardStaging();
-        BaseBackup.requireNoTablespaces(source, settings.timeouts().call());
+        BaseBackup.requireNoTablespaces(source, timeouts.call());
         swap.requireSpace(databaseSize(source));
     }
 
@@ -60,25 +60,13 @@ public final class DataDirectoryCopier {
     private void copy(Endpoint upstream, PostgresClient source) throws PostgresException, InterruptedException {
         binaries.createDirectory(swap.stagingDirectory());
         if (!binaries.has("pg_basebackup")) {
-            BaseBackup.copy(source, settings.timeouts().copy(), swap.stagingDirectory());
+            BaseBackup.copy(source, timeouts.copy(), swap.stagingDirectory());
             return;
         }
-        binaries.run(
-                "pg_basebackup",
-                List.of(
-                        "-D",
-                        swap.stagingDirectory().toString(),
-                        "-d",
-                        conninfo(upstream),
-                        "-X",
-                        "stream",
-                        "-S",
-                        SlotName.of(settings.node()),
-                        "-c",
-                        "fast",
-                        "--no-password"),
-                passwordEnvironment(),
-                settings.timeouts().copy());
+        List<String> arguments =
+                new ArrayList<>(List.of("-D", swap.stagingDirectory().toString(), "-d", conninfo(upstream)));
+        arguments.addAll(List.of("-X", "stream", "-S", SlotName.of(settings.node()), "-c", "fast", "--no-password"));
+        binaries.run("pg_basebackup", arguments, passwordEnvironment(), timeouts.copy());
     }
 
     /**
@@ -99,17 +87,12 @@ public final class DataDirectoryCopier {
             if (!swap.supportsReflinks()) {
                 swap.requireSpace(databaseSize(source));
             }
-            binaries.createDirectory(swap.stagingDirectory());
+            Path target = swap.stagingDirectory();
+            binaries.createDirectory(target);
             binaries.runSystemCommand(
-                    List.of(
-                            "cp",
-                            "-a",
-                            "--reflink=auto",
-                            settings.data() + "/.",
-                            swap.stagingDirectory().toString()),
-                    settings.timeouts().copy());
+                    List.of("cp", "-a", "--reflink=auto", settings.data() + "/.", target.toString()), timeouts.copy());
             copyLinkedWal();
-            DataDirectory staging = new DataDirectory(swap.stagingDirectory(), swap.stagingDirectory());
+            DataDirectory staging = new DataDirectory(target, target);
             staging.configureAsCopy(settings.configurationDirectory(), settings.restoreCommand());
             checkpoint(source);
             runRewind(staging, upstream);
@@ -121,7 +104,7 @@ public final class DataDirectoryCopier {
 
     /** Must precede a rewind: before version 16, pg_rewind takes the source's timeline from its last checkpoint. */
     void checkpoint(PostgresClient source) throws PostgresException {
-        source.execute(settings.timeouts().start(), "CHECKPOINT");
+        source.execute(timeouts.start(), "CHECKPOINT");
     }
 
     /** Runs {@code pg_rewind} on a stopped directory, which has no {@code standby.signal} afterward. */
@@ -135,7 +118,7 @@ public final class DataDirectoryCopier {
         }
         Map<String, String> environment = new HashMap<>(passwordEnvironment());
         environment.put("LANGUAGE", "C");
-        binaries.run("pg_rewind", arguments, environment, settings.timeouts().copy());
+        binaries.run("pg_rewind", arguments, environment, timeouts.copy());
         // This node's unarchived WAL has been saved, and the upstream archives its own.
         LeftoverWalArchiver.markAllArchived(target.path());
     }
@@ -184,11 +167,8 @@ public final class DataDirectoryCopier {
             copyDurably(stagingWal, target.get());
             FileTree.delete(stagingWal);
             binaries.runSystemCommand(
-                    List.of("ln", "-s", target.get().toString(), stagingWal.toString()),
-                    settings.timeouts().call());
-            binaries.runSystemCommand(
-                    List.of("sync", swap.stagingDirectory().toString()),
-                    settings.timeouts().copy());
+                    List.of("ln", "-s", target.get().toString(), stagingWal.toString()), timeouts.call());
+            binaries.runSystemCommand(List.of("sync", swap.stagingDirectory().toString()), timeouts.copy());
         } catch (IOException e) {
             throw new PostgresException("Cannot move the WAL to the target of the pg_wal link: " + e, e);
         }
@@ -198,14 +178,10 @@ public final class DataDirectoryCopier {
     private void copyDurably(Path from, Path to) throws PostgresException, InterruptedException {
         String script =
                 "mkdir -p \"$1\" && find \"$0\" -mindepth 1 -maxdepth 1 ! -name lost+found -exec cp -a --reflink=auto -t \"$1\" {} + && sync --file-system \"$1\"";
-        binaries.runSystemCommand(
-                List.of("sh", "-c", script, from.toString(), to.toString()),
-                settings.timeouts().copy());
+        binaries.runSystemCommand(List.of("sh", "-c", script, from.toString(), to.toString()), timeouts.copy());
     }
 
-    /**
-     * Replaces a {@code pg_wal} link with a copy, because pg_rewind would otherwise modify WAL that must be retained.
-     */
+    /** Replaces a {@code pg_wal} link with a copy, or pg_rewind would modify WAL that must be retained. */
     private void copyLinkedWal() throws PostgresException, InterruptedException {
         Path wal = swap.stagingDirectory().resolve("pg_wal");
         if (!Files.isSymbolicLink(wal)) {
@@ -221,7 +197,7 @@ public final class DataDirectoryCopier {
 
     /** Returns the total size of the upstream's databases in bytes, excluding WAL. */
     private long databaseSize(PostgresClient source) throws PostgresException {
-        return source.queryValue(settings.timeouts().start(), "SELECT sum(pg_database_size(oid)) FROM pg_database")
+        return source.queryValue(timeouts.start(), "SELECT sum(pg_database_size(oid)) FROM pg_database")
                 .map(Long::parseLong)
                 .orElse(0L);
     }

@@ -29,6 +29,7 @@ public final class DataDirectorySwap {
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    private static final String RETAINED_INFIX = ".replaced-";
     private static final String DELETED_SUFFIX = ".deleted";
 
     /** File systems on which {@code cp --reflink} may work. */
@@ -53,11 +54,7 @@ public final class DataDirectorySwap {
         return siblingPath(".new");
     }
 
-    /**
-     * Checks, before anything is copied, that a copy fits on the disk and can be renamed to the data directory.
-     *
-     * @param bytes the minimum size of the copy
-     */
+    /** Checks that a copy of at least this size fits on the disk and can be renamed to the data directory. */
     public void requireSpace(long bytes) throws PostgresException {
         if (isMountPoint()) {
             throw new PostgresException("Cannot replace " + data + " with a new copy, because it is a mount point."
@@ -111,17 +108,14 @@ public final class DataDirectorySwap {
         }
     }
 
-    /**
-     * Makes the staging directory the data directory. Returns the new location of the old data, or empty if there was
-     * none.
-     */
+    /** Makes the staging directory the data directory. Returns the new location of the old data, if any. */
     public Optional<Path> swapIn(Instant now) throws PostgresException {
         try {
             Optional<Path> retained = Optional.empty();
             if (FileTree.isAbsentOrEmpty(data)) {
                 Files.deleteIfExists(data);
             } else {
-                Path name = siblingPath(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
+                Path name = siblingPath(RETAINED_INFIX + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
                 DurableFile.rename(data, name);
                 retained = Optional.of(name);
             }
@@ -133,12 +127,9 @@ public final class DataDirectorySwap {
         }
     }
 
-    /**
-     * Retains the staging directory, which holds saved WAL and no database, with the same naming and retention as old
-     * data.
-     */
+    /** Retains a staging directory that holds only saved WAL, with the same naming and retention as old data. */
     Path retainStaging(Instant now) throws PostgresException {
-        Path name = siblingPath(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
+        Path name = siblingPath(RETAINED_INFIX + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
         try {
             DurableFile.rename(stagingDirectory(), name);
             return name;
@@ -147,14 +138,11 @@ public final class DataDirectorySwap {
         }
     }
 
-    /**
-     * Keeps timestamps increasing even if the clock was set back, because the newest copy is the one that is restored
-     * after a crash.
-     */
+    /** Keeps timestamps increasing if the clock is set back, because the newest copy is restored after a crash. */
     private Instant nextTimestamp(Instant now) throws PostgresException {
-        Optional<Instant> newest =
-                retainedDirectories().reversed().stream().findFirst().flatMap(this::retainedSince);
-        return newest.filter(last -> !last.isBefore(now.truncatedTo(ChronoUnit.MILLIS)))
+        return newestRetained()
+                .flatMap(this::retainedSince)
+                .filter(last -> !last.isBefore(now.truncatedTo(ChronoUnit.MILLIS)))
                 .map(last -> last.plus(TIMESTAMP_RESOLUTION))
                 .orElse(now);
     }
@@ -162,9 +150,7 @@ public final class DataDirectorySwap {
     public void recover() throws PostgresException {
         try {
             if (FileTree.isAbsentOrEmpty(data)) {
-                Optional<Path> last = retainedDirectories().reversed().stream()
-                        .findFirst()
-                        .filter(retained -> Files.exists(retained.resolve("PG_VERSION")));
+                Optional<Path> last = newestRetained().filter(retained -> Files.exists(retained.resolve("PG_VERSION")));
                 if (last.isPresent()) {
                     Files.deleteIfExists(data);
                     DurableFile.rename(last.get(), data);
@@ -187,6 +173,10 @@ public final class DataDirectorySwap {
         }
     }
 
+    Optional<Path> newestRetained() throws PostgresException {
+        return retainedDirectories().reversed().stream().findFirst();
+    }
+
     /** Returns the directories that exceed the retention time or the number of copies, oldest first. */
     public List<Path> expiredDirectories(Duration retention, int copies, Instant now) throws PostgresException {
         List<Path> retained = retainedDirectories();
@@ -197,10 +187,7 @@ public final class DataDirectorySwap {
                 .toList();
     }
 
-    /**
-     * Deletes a retained directory. It is renamed first, so that a partially deleted directory is never restored after
-     * a crash.
-     */
+    /** Deletes a retained directory. Renames it first, so that a partial one is never restored after a crash. */
     public void delete(Path retained) throws PostgresException {
         finishDeleting();
         try {
@@ -221,7 +208,7 @@ public final class DataDirectorySwap {
 
     private Optional<Instant> retainedSince(Path path) {
         String name = String.valueOf(path.getFileName());
-        String prefix = data.getFileName() + retainedInfix();
+        String prefix = data.getFileName() + RETAINED_INFIX;
         if (!name.startsWith(prefix)) {
             return Optional.empty();
         }
@@ -230,10 +217,6 @@ public final class DataDirectorySwap {
         } catch (DateTimeParseException e) {
             return Optional.empty(); // The agent did not create this directory.
         }
-    }
-
-    private static String retainedInfix() {
-        return ".replaced-";
     }
 
     private Path siblingPath(String suffix) {

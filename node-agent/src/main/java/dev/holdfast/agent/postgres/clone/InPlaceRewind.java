@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.clone;
 
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
@@ -53,18 +55,12 @@ public final class InPlaceRewind {
         String caughtUp =
                 otherSlots + " AND r.state = 'streaming' AND r.application_name <> ? AND r.flush_lsn > ?::pg_lsn";
         Duration call = local.timeouts().call();
+        Poller.Condition hasSecondCopy =
+                () -> primary.queryValue(call, caughtUp, ownSlot, PostgresClient.APPLICATION_NAME, fork.toString())
+                        .isPresent();
         return binaries.has("pg_rewind")
                 && primary.queryValue(call, otherSlots, ownSlot).isPresent()
-                && local.poller()
-                        .pollUntil(
-                                SECOND_COPY_TIMEOUT,
-                                () -> primary.queryValue(
-                                                call,
-                                                caughtUp,
-                                                ownSlot,
-                                                PostgresClient.APPLICATION_NAME,
-                                                fork.toString())
-                                        .isPresent());
+                && local.poller().pollUntil(SECOND_COPY_TIMEOUT, hasSecondCopy);
     }
 
     /**
@@ -80,8 +76,7 @@ public final class InPlaceRewind {
                 .filesCovering(diverged.from(), diverged.end(), segmentSize)
                 .forEach(name -> files.add("pg_wal/" + name));
         // An earlier attempt saved the WAL before crash recovery could recycle any of it.
-        Optional<Path> earlier = swap.retainedDirectories().reversed().stream()
-                .findFirst()
+        Optional<Path> earlier = swap.newestRetained()
                 .filter(retained -> Files.notExists(retained.resolve("PG_VERSION")))
                 .filter(retained -> !files.isEmpty() && Files.exists(retained.resolve(files.getLast())));
         if (earlier.isPresent()) {
@@ -114,22 +109,17 @@ public final class InPlaceRewind {
      */
     public Optional<String> rewind(Endpoint upstream, PostgresClient primary, Path saved)
             throws PostgresException, InterruptedException {
+        EngineSettings settings = local.settings();
         DataDirectory data = local.dataDirectory();
         // If anyone starts it while standby.signal is missing, its commits wait forever.
         ManagedSettings fenced = local.standbySettings(Optional.empty());
         local.configure(
-                local.settings()
-                        .restoreCommand()
-                        .map(fenced::withRestoreCommand)
-                        .orElse(fenced),
-                false);
+                settings.restoreCommand().map(fenced::withRestoreCommand).orElse(fenced), false);
 
-        if (local.settings()
-                .configuration()
+        if (settings.configuration()
                 .filter(directory -> !directory.equals(data.path()))
                 .isPresent()) {
-            data.configureAsCopy(
-                    local.settings().configurationDirectory(), local.settings().restoreCommand());
+            data.configureAsCopy(settings.configurationDirectory(), settings.restoreCommand());
         }
         copier.checkpoint(primary);
         local.unusableDataMarker().set(Optional.of(saved));

@@ -4,6 +4,7 @@ import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -115,23 +116,18 @@ public final class LeftoverWalArchiver {
 
         Pass(long timeline) throws PostgresException {
             this.timeline = timeline;
-            this.command = local.sqlClient()
-                    .queryValue(
-                            local.timeouts().call(),
+            this.command = local.queryValue(
                             "SELECT current_setting('archive_command') WHERE current_setting('archive_mode') = 'on'")
                     .filter(text -> !text.isBlank());
         }
 
-        /**
-         * Archives a former primary's unarchived files. Skips the current timeline, for which another version of a file
-         * may exist.
-         */
+        /** Archives a former primary's files. Skips the current timeline, whose files may have other versions. */
         void archiveReadyFiles(Path data) throws PostgresException, InterruptedException {
             for (String file : filesWithStatus(data, READY_SUFFIX)) {
                 if (!local.isRunning()) {
                     return; // The data directory may be about to be copied.
                 }
-                if (Long.parseLong(file.substring(0, TIMELINE_DIGITS), 16) < timeline && archive(data, file)) {
+                if (WalDirectory.timelineOf(file) < timeline && archive(data, file)) {
                     markArchived(data, file);
                 }
             }
@@ -177,7 +173,7 @@ public final class LeftoverWalArchiver {
             Path data = local.dataDirectory().path();
             List<String> newestFirst = filesWithStatus(data, DONE_SUFFIX).stream()
                     .filter(file -> SEGMENT.matcher(file).matches())
-                    .filter(file -> Long.parseLong(file.substring(0, TIMELINE_DIGITS), 16) < timeline)
+                    .filter(file -> WalDirectory.timelineOf(file) < timeline)
                     .filter(file -> Files.exists(walDirectory(data).resolve(file)))
                     .sorted(Comparator.comparing((String file) -> file.substring(TIMELINE_DIGITS))
                             .thenComparing(Comparator.naturalOrder())
@@ -193,9 +189,7 @@ public final class LeftoverWalArchiver {
             return missing;
         }
 
-        /**
-         * Returns whether the file is now archived. An identical file that is already in the archive counts as success.
-         */
+        /** Returns whether the file is now archived. An identical file in the archive counts as success. */
         private boolean archive(Path data, String file) throws PostgresException, InterruptedException {
             if (command.isEmpty()
                     || failures >= MAX_FAILURES_PER_PASS
@@ -224,9 +218,7 @@ public final class LeftoverWalArchiver {
             }
         }
 
-        /**
-         * Reports an error only if a file fails twice in a row, because another node may be archiving the same file.
-         */
+        /** Reports an error only if a file fails twice in a row, because another node may be archiving it. */
         void reportResult() {
             if (archived > 0) {
                 log.info("Archived {} WAL files of a former primary", archived);
@@ -243,10 +235,10 @@ public final class LeftoverWalArchiver {
     private boolean isArchived(Path data, String file) throws PostgresException, InterruptedException {
         Optional<String> restore = local.settings().restoreCommand();
         Path fetched = walDirectory(local.dataDirectory().path()).resolve(COMPARISON_FILE);
+        if (restore.isEmpty()) {
+            return false;
+        }
         try {
-            if (restore.isEmpty()) {
-                return false;
-            }
             Files.deleteIfExists(fetched);
             try {
                 run(expandPlaceholders(restore.get(), "pg_wal/" + COMPARISON_FILE, file));
@@ -268,11 +260,7 @@ public final class LeftoverWalArchiver {
         binaries.runIn(local.dataDirectory().path(), List.of("sh", "-c", command), COMMAND_TIMEOUT);
     }
 
-    /**
-     * Expands the placeholders of an archive or restore command.
-     *
-     * @param path the value for {@code %p}
-     */
+    /** Expands the placeholders of an archive or restore command; {@code path} replaces {@code %p}. */
     static String expandPlaceholders(String command, String path, String file) {
         return PLACEHOLDER
                 .matcher(command)

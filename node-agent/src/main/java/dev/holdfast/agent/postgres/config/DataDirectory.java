@@ -97,10 +97,7 @@ public final class DataDirectory {
         });
     }
 
-    /**
-     * Writes the managed settings and the {@code pg_hba.conf} block. Adds an include directive to
-     * {@code postgresql.conf} once.
-     */
+    /** Writes the managed settings and the {@code pg_hba.conf} block. Adds the include directive once. */
     public void configure(
             ManagedSettings settings,
             EngineSettings.Credentials credentials,
@@ -235,10 +232,7 @@ public final class DataDirectory {
         });
     }
 
-    /**
-     * Returns the fencing token of the command that cloned this directory. Empty for original data and for a copy that
-     * another node made.
-     */
+    /** Returns the token of the command that cloned this directory; empty for original data or another node's copy. */
     public Optional<FencingToken> clonedBy(NodeId node) throws PostgresException {
         Path file = path.resolve(CLONED_BY);
         return runFileOperation("read " + file, () -> {

@@ -8,6 +8,7 @@ import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.postgres.NodeParameters.RejectedParameters;
 import dev.holdfast.model.postgres.ServerParameters;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,12 +44,14 @@ public final class DeclaredParameters {
      *     when parameters are requested
      * @param previous the previous desired set, for as long as a running server may still use it
      */
+    @RecordBuilder
     public record StoredParameters(
             Map<String, String> desired,
             Map<String, String> lastKnownGood,
             Optional<RejectedParameters> rejected,
             Map<String, String> standbyMinimums,
-            Optional<Map<String, String>> previous) {
+            Optional<Map<String, String>> previous)
+            implements DeclaredParametersStoredParametersBuilder.With {
 
         static final StoredParameters EMPTY =
                 new StoredParameters(Map.of(), Map.of(), Optional.empty(), Map.of(), Optional.empty());
@@ -65,9 +68,7 @@ public final class DeclaredParameters {
             return desired.equals(lastKnownGood);
         }
 
-        /**
-         * Returns the digest of the server's parameters, ignoring pending restarts. Empty while a change is incomplete.
-         */
+        /** Returns the digest of the parameters, ignoring pending restarts. Empty while a change is incomplete. */
         public String digest() {
             return previous.isPresent() ? "" : ServerParameters.digest(desired);
         }
@@ -90,9 +91,7 @@ public final class DeclaredParameters {
         }
     }
 
-    /**
-     * Returns the parameters to write to the configuration. The cluster's parameters take precedence over the agent's.
-     */
+    /** Returns the parameters to write to the configuration. The cluster's take precedence over the agent's. */
     public Map<String, String> effectiveParameters() throws PostgresException {
         Map<String, String> all = new HashMap<>(agentParameters);
         StoredParameters stored = load();
@@ -115,28 +114,17 @@ public final class DeclaredParameters {
     /** Restores the parameters that were desired before the change. */
     public void rollBack(StoredParameters before) throws PostgresException {
         Map<String, String> previous = before.previous().orElse(before.desired());
-        save(new StoredParameters(
-                previous, before.lastKnownGood(), before.rejected(), before.standbyMinimums(), Optional.of(previous)));
+        save(before.withDesired(previous).withPrevious(Optional.of(previous)));
     }
 
     /** Records that the server has loaded the desired parameters, or will load them when it starts. */
     public void completeChange() throws PostgresException {
-        StoredParameters stored = load();
-        save(new StoredParameters(
-                stored.desired(),
-                stored.lastKnownGood(),
-                stored.rejected(),
-                stored.standbyMinimums(),
-                Optional.empty()));
+        save(load().withPrevious(Optional.empty()));
     }
 
-    /**
-     * Records the primary's values, because its clone starts as a standby only with values that are at least as high.
-     */
+    /** Records the primary's values, because its clone does not start as a standby with lower ones. */
     public void setStandbyMinimums(Map<String, String> primaryValues) throws PostgresException {
-        StoredParameters stored = load();
-        save(new StoredParameters(
-                stored.desired(), stored.lastKnownGood(), stored.rejected(), primaryValues, stored.previous()));
+        save(load().withStandbyMinimums(primaryValues));
     }
 
     private static String max(String one, String other) {
@@ -151,12 +139,7 @@ public final class DeclaredParameters {
     public void markKnownGood() throws PostgresException {
         StoredParameters stored = load();
         if (!stored.matchesLastKnownGood()) {
-            save(new StoredParameters(
-                    stored.desired(),
-                    stored.desired(),
-                    stored.rejected(),
-                    stored.standbyMinimums(),
-                    stored.previous()));
+            save(stored.withLastKnownGood(stored.desired()));
         }
     }
 
@@ -164,23 +147,14 @@ public final class DeclaredParameters {
     public void revertToLastKnownGood(String reason) throws PostgresException {
         StoredParameters stored = load();
         RejectedParameters rejected = new RejectedParameters(ServerParameters.digest(stored.desired()), reason);
-        save(new StoredParameters(
-                stored.lastKnownGood(),
-                stored.lastKnownGood(),
-                Optional.of(rejected),
-                stored.standbyMinimums(),
-                Optional.empty()));
+        save(stored.withDesired(stored.lastKnownGood())
+                .withRejected(Optional.of(rejected))
+                .withPrevious(Optional.empty()));
     }
 
     /** Records that these parameters were rejected, without changing the desired ones. */
     public void markRejected(Map<String, String> parameters, String reason) throws PostgresException {
-        StoredParameters stored = load();
-        save(new StoredParameters(
-                stored.desired(),
-                stored.lastKnownGood(),
-                Optional.of(new RejectedParameters(ServerParameters.digest(parameters), reason)),
-                stored.standbyMinimums(),
-                stored.previous()));
+        save(load().withRejected(Optional.of(new RejectedParameters(ServerParameters.digest(parameters), reason))));
     }
 
     public void save(StoredParameters stored) throws PostgresException {

@@ -3,6 +3,7 @@ package dev.holdfast.agent.postgres.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Manages the agent's records in {@code pg_hba.conf}. They form a marked block at the top, because the first matching
@@ -50,7 +51,8 @@ public final class HbaBlock {
             boolean clientsBlocked) {
         List<String> block = new ArrayList<>();
         block.add(BEGIN);
-        for (String network : concat(List.of("127.0.0.1/32", "::1/128"), networks)) {
+        for (String network : Stream.concat(Stream.of("127.0.0.1/32", "::1/128"), networks.stream())
+                .toList()) {
             block.add(
                     (tls ? "hostssl" : "host") + " all,replication " + quote(role) + " " + network + " scram-sha-256");
         }
@@ -76,12 +78,6 @@ public final class HbaBlock {
             }
         }
         return userLines.isEmpty() ? "" : String.join("\n", userLines) + "\n";
-    }
-
-    private static List<String> concat(List<String> first, List<String> second) {
-        List<String> all = new ArrayList<>(first);
-        all.addAll(second);
-        return all;
     }
 
     private static String quote(String name) {

@@ -55,10 +55,7 @@ public record ManagedSettings(
 
     public static final String FILE = "holdfast.conf";
 
-    /**
-     * For connections between servers: detects a network partition within about ten seconds instead of the default two
-     * hours.
-     */
+    /** Detects a network partition between servers within about ten seconds instead of the default two hours. */
     public static final String KEEPALIVES = " keepalives_idle=3 keepalives_interval=2 keepalives_count=3";
 
     /**
@@ -70,17 +67,11 @@ public record ManagedSettings(
     /** Appended to {@code postgresql.conf} once. */
     static final String INCLUDE = "include_if_exists = '" + FILE + "'";
 
-    /**
-     * A standby's connection to its upstream.
-     *
-     * @param node the standby's own name
-     */
+    /** The connection of the standby {@code node} to its upstream. */
     public record UpstreamConnection(
             Endpoint upstream, NodeId node, String username, String password, ReplicationTls tls) {
 
-        /**
-         * Returns a libpq connection string. It has no password, because PostgreSQL logs every change of the setting.
-         */
+        /** Returns a libpq connection string, without the password, because PostgreSQL logs each change of it. */
         String conninfo() {
             Map<String, String> parts = new LinkedHashMap<>();
             parts.put("host", upstream.host());

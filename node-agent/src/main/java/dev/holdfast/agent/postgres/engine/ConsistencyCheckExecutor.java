@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.engine;
 
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.model.policy.ConsistencyCheck;
@@ -27,10 +28,7 @@ final class ConsistencyCheckExecutor {
     /** Lets the statement timeout, which has a clear error message, expire before the socket timeout. */
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
-    /**
-     * With row_security off, a query fails if policies would hide rows. Otherwise those rows would be missing on both
-     * nodes unnoticed.
-     */
+    /** With row_security off, a query fails if policies would hide rows, instead of missing them on both nodes. */
     private static final String RESTRICT_SESSION =
             "SET LOCAL ROLE pg_read_all_data; SET LOCAL row_security = off; SET LOCAL timezone = 'UTC'";
 
@@ -42,15 +40,11 @@ final class ConsistencyCheckExecutor {
 
     /** Waits until the standby has replayed WAL up to the position. */
     void awaitReplay(Lsn position, Duration timeout) throws PostgresException, InterruptedException {
-        boolean replayed = local.poller()
-                .pollUntil(
-                        timeout,
-                        () -> local.sqlClient()
-                                .queryValue(local.timeouts().call(), "SELECT pg_last_wal_replay_lsn()")
-                                .map(Lsn::parse)
-                                .filter(end -> !end.isBefore(position))
-                                .isPresent());
-        if (!replayed) {
+        Poller.Condition replayed = () -> local.queryValue("SELECT pg_last_wal_replay_lsn()")
+                .map(Lsn::parse)
+                .filter(end -> !end.isBefore(position))
+                .isPresent();
+        if (!local.poller().pollUntil(timeout, replayed)) {
             throw new PostgresException(
                     "the standby has not replayed WAL up to " + position + " within " + timeout.toMillis() + " ms");
         }

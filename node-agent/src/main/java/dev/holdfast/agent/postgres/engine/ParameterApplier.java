@@ -68,11 +68,7 @@ final class ParameterApplier {
         return stored.previous().isEmpty() && stored.desired().equals(desired);
     }
 
-    /**
-     * Applies the parameters, or rolls back and fails.
-     *
-     * @param upstream empty for a primary or a detached standby
-     */
+    /** Applies the parameters, or rolls back and fails. A primary or a detached standby has no upstream. */
     ActionResult configure(Map<String, String> desired, Optional<Endpoint> upstream)
             throws PostgresException, InterruptedException {
         validate(desired);
@@ -86,7 +82,7 @@ final class ParameterApplier {
         Optional<String> errors;
         try {
             reload(upstream);
-            errors = local.sqlClient().queryValue(local.timeouts().call(), MANAGED_FILE_ERRORS);
+            errors = local.queryValue(MANAGED_FILE_ERRORS);
         } catch (PostgresException e) {
             // The parameters may not be the cause, so they are not marked as rejected, and the command is retried.
             rollBack(before, upstream);
@@ -99,7 +95,7 @@ final class ParameterApplier {
         }
         Set<String> names = new HashSet<>(before.names());
         names.addAll(desired.keySet());
-        List<String> pending = queryRestartStatus(names).pending();
+        List<String> pending = queryRestartStatus("", names).pending();
         parameters.completeChange();
         if (pending.isEmpty()) {
             parameters.markKnownGood();
@@ -115,19 +111,14 @@ final class ParameterApplier {
         local.parameters().completeChange();
     }
 
-    /**
-     * Validates the parameters with {@code postgres -C}, which parses them like the server but accepts no connections.
-     */
+    /** Runs {@code postgres -C}, which parses the parameters like the server but accepts no connections. */
     private void validate(Map<String, String> desired) throws PostgresException, InterruptedException {
         if (!local.dataDirectory().exists()) {
             return;
         }
         List<String> arguments =
                 new ArrayList<>(List.of("-D", local.settings().data().toString(), "-C", "data_directory"));
-        local.settings()
-                .configuration()
-                .ifPresent(directory ->
-                        arguments.addAll(List.of("-c", "config_file=" + directory.resolve("postgresql.conf"))));
+        arguments.addAll(local.settings().configFileArguments());
         desired.forEach((name, value) -> arguments.addAll(List.of("-c", name + "=" + value)));
         Optional<String> failure =
                 binaries.runForError("postgres", arguments, local.timeouts().start());
@@ -149,9 +140,7 @@ final class ParameterApplier {
         local.apply(settings, local.dataDirectory().areClientsBlocked());
     }
 
-    /**
-     * Reloads the configuration files, which an operator may have edited, and returns the errors and pending restarts.
-     */
+    /** Reloads the files, which an operator may have edited, and returns the errors and pending restarts. */
     ReloadResponse reload() throws PostgresException, InterruptedException {
         Duration timeout = local.timeouts().call();
         try (Connection connection = local.sqlClient().borrowConnection(timeout)) {
@@ -186,36 +175,26 @@ final class ParameterApplier {
         return names;
     }
 
-    /**
-     * Returns the status of the parameters. Queries the server only if it has restarted or its configuration has
-     * changed.
-     */
+    /** Returns the status of the parameters. Queries the server only after a restart or a configuration change. */
     NodeParameters parameterStatus(Optional<ServerObservation> observed) throws PostgresException {
         StoredParameters stored = local.parameters().load();
         if (observed.isEmpty()) {
             return new NodeParameters(stored.digest(), stored.rejected(), List.of(), Map.of());
         }
         String cacheKey = observed.get().startedAt() + " " + stored.digest();
-        Optional<RestartStatus> known =
-                cached.filter(status -> status.cacheKey().equals(cacheKey));
-        if (known.isEmpty()) {
-            RestartStatus status = queryRestartStatus(stored.names());
-            known = Optional.of(new RestartStatus(cacheKey, status.pending(), status.hotStandbyLimits()));
-            cached = known;
+        RestartStatus status = cached.orElse(null);
+        if (status == null || !status.cacheKey().equals(cacheKey)) {
+            status = queryRestartStatus(cacheKey, stored.names());
+            cached = Optional.of(status);
         }
-        return new NodeParameters(
-                stored.digest(),
-                stored.rejected(),
-                known.get().pending(),
-                known.get().hotStandbyLimits());
+        return new NodeParameters(stored.digest(), stored.rejected(), status.pending(), status.hotStandbyLimits());
     }
 
-    private RestartStatus queryRestartStatus(Set<String> managedNames) throws PostgresException {
-        return local.sqlClient()
-                .withConnection(local.timeouts().call(), connection -> queryRestartStatus(connection, managedNames));
+    private RestartStatus queryRestartStatus(String cacheKey, Set<String> managedNames) throws PostgresException {
+        return local.withConnection(connection -> queryRestartStatus(connection, cacheKey, managedNames));
     }
 
-    private static RestartStatus queryRestartStatus(Connection connection, Set<String> managedNames)
+    private static RestartStatus queryRestartStatus(Connection connection, String cacheKey, Set<String> managedNames)
             throws SQLException {
         List<String> pending = new ArrayList<>();
         Map<String, Long> hotStandbyLimits = new HashMap<>();
@@ -236,6 +215,6 @@ final class ParameterApplier {
                 }
             }
         }
-        return new RestartStatus("", pending, hotStandbyLimits);
+        return new RestartStatus(cacheKey, pending, hotStandbyLimits);
     }
 }

@@ -44,8 +44,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,15 +107,11 @@ public final class PostgresEngine {
         this.checks = new ConsistencyCheckExecutor(local);
     }
 
-    /**
-     * Creates the engine.
-     *
-     * @param onChange called on an arbitrary thread when the server exits or becomes a primary
-     */
+    /** Creates the engine. Calls {@code onChange} on any thread when the server exits or becomes a primary. */
     public static PostgresEngine of(EngineSettings settings, Poller poller, InstantSource clock, Runnable onChange)
             throws PostgresException {
         Path directory = settings.binDir()
-                .or(() -> findInstalledBinDir())
+                .or(PostgresEngine::findInstalledBinDir)
                 .orElseThrow(() -> new PostgresException(
                         "PostgreSQL was not found in the standard locations; set holdfast.agent.postgres.bin-dir"));
         PostgresBinaries binaries =
@@ -125,12 +121,12 @@ public final class PostgresEngine {
 
     /** Initializes a new database cluster, and runs it as a primary without synchronous standbys. */
     public ActionResult create() throws PostgresException, InterruptedException {
-        if (!local.dataDirectory().exists()) {
+        if (!hasData()) {
             local.requireNoData();
             binaries.majorVersion();
             swap.discardStaging();
             runInitdb(swap.stagingDirectory());
-            swap.swapIn(now());
+            swap.swapIn(clock.instant());
         }
         if (!local.isRunning()) {
             promoter.startNewPrimary();
@@ -141,10 +137,10 @@ public final class PostgresEngine {
     /**
      * Stops streaming persistently, and returns when the end of the server's WAL is known.
      *
-     * @param syncQuorum the quorum that commits wait for if the server is promoted
+     * @param quorum the quorum that commits wait for if the server is promoted
      */
-    public ActionResult detachStandby(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
-        standbySetup.detach(syncQuorum);
+    public ActionResult detachStandby(SyncQuorum quorum) throws PostgresException, InterruptedException {
+        standbySetup.detach(quorum);
         return ActionResult.of("detached from its upstream");
     }
 
@@ -159,18 +155,18 @@ public final class PostgresEngine {
     }
 
     /** Prepares a standby, which keeps streaming, for promotion with this quorum. */
-    public ActionResult preparePromotion(SyncQuorum syncQuorum, Endpoint upstream)
+    public ActionResult preparePromotion(SyncQuorum quorum, Endpoint upstream)
             throws PostgresException, InterruptedException {
-        return promoter.prepare(syncQuorum, upstream);
+        return promoter.prepare(quorum, upstream);
     }
 
-    public boolean isPrepared(SyncQuorum syncQuorum) throws PostgresException {
-        return local.isRunning() && Promoter.isPrepared(syncQuorum, observe());
+    public boolean isPrepared(SyncQuorum quorum) throws PostgresException {
+        return local.isRunning() && Promoter.isPrepared(quorum, observe());
     }
 
     /** Promotes a detached or prepared standby. The quorum applies from its first commit. */
-    public ActionResult promote(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
-        return promoter.promote(syncQuorum);
+    public ActionResult promote(SyncQuorum quorum) throws PostgresException, InterruptedException {
+        return promoter.promote(quorum);
     }
 
     /** Cancels a requested promotion that may still complete. */
@@ -214,10 +210,7 @@ public final class PostgresEngine {
         return ActionResult.of("stopped");
     }
 
-    /**
-     * Stops the server and its sessions. Its next start is as a standby without an upstream, regardless of who starts
-     * it.
-     */
+    /** Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it. */
     public ActionResult fence(boolean fast) throws PostgresException, InterruptedException {
         shutdown.fence(fast);
         return ActionResult.of("stopped");
@@ -250,11 +243,7 @@ public final class PostgresEngine {
         return restartTracker.lastCompletedId(local.isRunning());
     }
 
-    /**
-     * Applies the parameters. On failure, the configuration is unchanged.
-     *
-     * @param upstream of a standby
-     */
+    /** Applies the parameters, given a standby's upstream. On failure, the configuration is unchanged. */
     public ActionResult applyParameters(Map<String, String> parameters, Optional<Endpoint> upstream)
             throws PostgresException, InterruptedException {
         return parameterApplier.configure(parameters, upstream);
@@ -278,7 +267,7 @@ public final class PostgresEngine {
     /** Returns whether no server process is running, and the next start is as a standby without an upstream. */
     public boolean isFenced() throws PostgresException {
         return !local.hasProcesses()
-                && (!local.dataDirectory().exists()
+                && (!hasData()
                         || (local.dataDirectory().hasStandbySignal()
                                 && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()))));
     }
@@ -297,9 +286,9 @@ public final class PostgresEngine {
      *
      * @throws PostgresException also if the server is stopped and its WAL ends before {@code minimumPosition}
      */
-    public ActionResult resumePrimary(Optional<SyncQuorum> syncQuorum, Optional<WalPosition> minimumPosition)
+    public ActionResult resumePrimary(Optional<SyncQuorum> quorum, Optional<WalPosition> minimumPosition)
             throws PostgresException, InterruptedException {
-        return promoter.resume(syncQuorum, minimumPosition);
+        return promoter.resume(quorum, minimumPosition);
     }
 
     /** Writes and flushes a small file beside the data and the WAL. Blocks for as long as storage does. Safe at any time. */
@@ -323,7 +312,7 @@ public final class PostgresEngine {
     /** Removes those overrides and reloads the running server. */
     public void removeSettingOverrides() throws PostgresException {
         local.removeOverrides(local.dataDirectory());
-        local.sqlClient().queryValue(settings.timeouts().call(), "SELECT pg_reload_conf()");
+        local.queryValue("SELECT pg_reload_conf()");
     }
 
     /** Returns a fault that would make the node fail its part in a failover, as of the last {@link #auditServer}. */
@@ -346,28 +335,25 @@ public final class PostgresEngine {
     }
 
     /** Returns whether the files on disk configure a primary with this quorum, as after a restart or reload. */
-    public boolean isConfiguredAsPrimary(Optional<SyncQuorum> syncQuorum) throws PostgresException {
-        return promoter.isConfiguredAsPrimary(syncQuorum);
+    public boolean isConfiguredAsPrimary(Optional<SyncQuorum> quorum) throws PostgresException {
+        return promoter.isConfiguredAsPrimary(quorum);
     }
 
     /** Applies the quorum, and returns when no commit can be acknowledged by fewer standbys. */
-    public ActionResult applyQuorum(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
-        return promoter.applyQuorum(syncQuorum);
+    public ActionResult applyQuorum(SyncQuorum quorum) throws PostgresException, InterruptedException {
+        return promoter.applyQuorum(quorum);
     }
 
     /** Returns whether all commits are known to wait for this quorum. */
-    public boolean isQuorumInEffect(SyncQuorum syncQuorum) throws PostgresException {
+    public boolean isQuorumInEffect(SyncQuorum quorum) throws PostgresException {
         return local.isRunning()
                 && quorumApplier
                         .effectiveQuorum(observe())
-                        .filter(effective -> effective.quorum().equals(syncQuorum))
+                        .filter(effective -> effective.quorum().equals(quorum))
                         .isPresent();
     }
 
-    /**
-     * Returns a primary's effective quorum with the given flush LSNs of its standbys, or empty if the quorum is
-     * unknown.
-     */
+    /** Returns a primary's effective quorum with these flush LSNs of its standbys, or empty if it is unknown. */
     public Optional<AgentReport.Sender> senderReport(ServerObservation observed, Map<NodeId, Lsn> flushed) {
         return quorumApplier
                 .effectiveQuorum(observed)
@@ -381,8 +367,7 @@ public final class PostgresEngine {
     }
 
     public boolean hasLedgerRow(FencingToken token) throws PostgresException {
-        return local.sqlClient()
-                .withConnection(settings.timeouts().call(), connection -> WriteVerifier.rowExists(connection, token));
+        return local.withConnection(connection -> WriteVerifier.rowExists(connection, token));
     }
 
     /** Runs a consistency check. Changes nothing, and may run concurrently with any action. */
@@ -409,20 +394,17 @@ public final class PostgresEngine {
         }
     }
 
-    /**
-     * Rejects new client connections and terminates existing sessions. Commits that wait for a standby are never
-     * acknowledged.
-     */
-    public void blockClients(Optional<SyncQuorum> syncQuorum) throws PostgresException, InterruptedException {
-        promoter.blockClients(syncQuorum);
+    /** Rejects new clients and terminates sessions. Commits that wait for a standby are never acknowledged. */
+    public void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
+        promoter.blockClients(quorum);
     }
 
-    public void unblockClients(Optional<SyncQuorum> syncQuorum) throws PostgresException, InterruptedException {
-        promoter.unblockClients(syncQuorum);
+    public void unblockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
+        promoter.unblockClients(quorum);
     }
 
     public boolean areClientsBlocked() throws PostgresException {
-        return local.dataDirectory().exists() && local.dataDirectory().areClientsBlocked();
+        return hasData() && local.dataDirectory().areClientsBlocked();
     }
 
     /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
@@ -433,8 +415,7 @@ public final class PostgresEngine {
     /** Starts a stopped standby: directly, or like {@link #follow} if it may have diverged. */
     public ActionResult restoreStandby(Optional<Endpoint> upstream, FencingToken token)
             throws PostgresException, InterruptedException {
-        boolean canStartDirectly =
-                !local.unusableDataMarker().isSet() && local.dataDirectory().exists() && !local.hasPrimaryData();
+        boolean canStartDirectly = !local.unusableDataMarker().isSet() && hasData() && !local.hasPrimaryData();
         return canStartDirectly || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), token);
     }
 
@@ -468,14 +449,12 @@ public final class PostgresEngine {
 
     /** Returns whether the server is running as a primary, or was one when it last ran. */
     public boolean hasPrimaryData() throws PostgresException {
-        return local.dataDirectory().exists() && local.hasPrimaryData();
+        return hasData() && local.hasPrimaryData();
     }
 
     /** Returns the system identifier, even if the server is stopped. Empty if there is no data directory. */
     public Optional<String> systemIdentifier() throws PostgresException {
-        return local.dataDirectory().exists()
-                ? Optional.of(local.dataDirectory().readControlFile().systemIdentifier())
-                : Optional.empty();
+        return hasData() ? Optional.of(local.dataDirectory().readControlFile().systemIdentifier()) : Optional.empty();
     }
 
     public ServerObservation observe() throws PostgresException {
@@ -490,7 +469,7 @@ public final class PostgresEngine {
 
     /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */
     public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
-        if (local.isRunning() || !local.dataDirectory().exists()) {
+        if (local.isRunning() || !hasData()) {
             return Optional.empty();
         }
         ControlFile control = local.dataDirectory().readControlFile();
@@ -535,7 +514,7 @@ public final class PostgresEngine {
     public void deleteReplaced(Duration retention, int copies) throws PostgresException {
         swap.finishDeleting();
         // List them first, so that a directory that is replaced after this point is never included.
-        List<Path> expired = swap.expiredDirectories(retention, copies, now());
+        List<Path> expired = swap.expiredDirectories(retention, copies, clock.instant());
         if (expired.isEmpty() || !local.isRunning()) {
             return;
         }
@@ -568,38 +547,21 @@ public final class PostgresEngine {
 
     private void runInitdb(Path directory) throws PostgresException, InterruptedException {
         Path passwordFile = directory.resolveSibling(directory.getFileName() + ".password");
+        List<String> arguments = new ArrayList<>(List.of("-D", directory.toString()));
+        arguments.addAll(List.of("-U", settings.credentials().username(), "-A", "scram-sha-256"));
+        arguments.addAll(List.of("--pwfile", passwordFile.toString(), "-E", "UTF8", "--locale=C", "--data-checksums"));
         binaries.createDirectory(directory);
         try {
             DurableFile.writeOwnedBy(
                     directory, passwordFile, settings.credentials().password());
             try {
-                binaries.run(
-                        "initdb",
-                        List.of(
-                                "-D",
-                                directory.toString(),
-                                "-U",
-                                settings.credentials().username(),
-                                "-A",
-                                "scram-sha-256",
-                                "--pwfile",
-                                passwordFile.toString(),
-                                "-E",
-                                "UTF8",
-                                "--locale=C",
-                                "--data-checksums"),
-                        Map.of(),
-                        settings.timeouts().start());
+                binaries.run("initdb", arguments, Map.of(), settings.timeouts().start());
             } finally {
                 Files.deleteIfExists(passwordFile);
             }
         } catch (IOException e) {
             throw new PostgresException("Cannot create the new data directory: " + e.getMessage(), e);
         }
-    }
-
-    private Instant now() {
-        return clock.instant();
     }
 
     private static Optional<Path> findInstalledBinDir() {

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.process;
 
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.Postmaster.ShutdownMode;
 import dev.holdfast.model.postgres.Lsn;
@@ -51,10 +52,7 @@ public final class GracefulShutdown {
         stopAndDemote(lease.isPresent() ? ShutdownMode.FAST_AWAIT_STANDBYS : ShutdownMode.FAST);
     }
 
-    /**
-     * Stops the server and its sessions. Its next start is as a standby without an upstream, regardless of who starts
-     * it.
-     */
+    /** Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it. */
     public void fence(boolean fast) throws PostgresException, InterruptedException {
         if (fast && local.isRunning()) {
             prepareShutdown(local.timeouts().stop());
@@ -72,10 +70,7 @@ public final class GracefulShutdown {
         local.stop(ShutdownMode.FAST);
     }
 
-    /**
-     * Waits for the archiver first, so that a cancellation during the wait leaves no standby files under a running
-     * primary.
-     */
+    /** Waits for the archiver first, so that canceling the wait leaves no standby files under a running primary. */
     private void stopAndDemote(ShutdownMode mode) throws PostgresException, InterruptedException {
         if (mode != ShutdownMode.IMMEDIATE) {
             local.awaitArchiver();
@@ -97,13 +92,8 @@ public final class GracefulShutdown {
      */
     private void switchWalSegment() throws InterruptedException {
         try {
-            Optional<String> switched = local.observe().inRecovery()
-                    ? Optional.empty()
-                    : local.sqlClient()
-                            .queryValue(
-                                    local.timeouts().call(),
-                                    "SELECT pg_switch_wal() WHERE current_setting('archive_mode') = 'off'");
-            if (switched.isPresent()) {
+            String switchWal = "SELECT pg_switch_wal() WHERE current_setting('archive_mode') = 'off'";
+            if (!local.observe().inRecovery() && local.queryValue(switchWal).isPresent()) {
                 Lsn marker = local.writeWalMarker();
                 boolean flushed = local.poller()
                         .pollUntil(WAL_SWITCH_TIMEOUT, () -> local.observe().isFlushedBySomeStandby(marker));
@@ -153,18 +143,12 @@ public final class GracefulShutdown {
 
     /** The sender may need a second signal, because it tries to send a final message to its standby. */
     private void terminateSender(LaggingStandby standby) throws PostgresException, InterruptedException {
-        boolean terminated = local.poller()
-                .pollUntil(
-                        local.timeouts().call(),
-                        () -> local.sqlClient()
-                                .queryValue(
-                                        local.timeouts().call(),
-                                        "SELECT pg_terminate_backend(pid) FROM pg_stat_replication"
-                                                + " WHERE application_name = ? AND sent_lsn = ?::pg_lsn",
-                                        standby.name(),
-                                        standby.sent().toString())
-                                .isEmpty());
-        if (!terminated) {
+        String query = "SELECT pg_terminate_backend(pid) FROM pg_stat_replication"
+                + " WHERE application_name = ? AND sent_lsn = ?::pg_lsn";
+        Poller.Condition terminated =
+                () -> local.queryValue(query, standby.name(), standby.sent().toString())
+                        .isEmpty();
+        if (!local.poller().pollUntil(local.timeouts().call(), terminated)) {
             throw new PostgresException("Cannot terminate the WAL sender of " + standby.name());
         }
     }

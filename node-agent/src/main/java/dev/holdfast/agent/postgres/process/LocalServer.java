@@ -37,13 +37,13 @@ public final class LocalServer {
     private static final String DUPLICATE_OBJECT = "42710";
 
     private final EngineSettings settings;
+    private final EngineSettings.Credentials credentials;
     private final PostgresBinaries binaries;
     private final Poller poller;
     private final DriftLog drift;
     private final DataDirectory data;
     private final WalDirectory wal;
     private final Postmaster postmaster;
-    private final Endpoint address;
     private final PostgresClient client;
     private final PostmasterProbe postmasterProbe;
     private final DeclaredParameters parameters;
@@ -55,14 +55,11 @@ public final class LocalServer {
     /** The settings that were last written to disk. */
     private record WrittenSettings(ManagedSettings settings, boolean clientsBlocked) {}
 
-    /**
-     * Creates the server without starting it.
-     *
-     * @param onExit called on an arbitrary thread when the server exits
-     */
+    /** Calls {@code onExit} on an arbitrary thread when the server exits. */
     public LocalServer(
             EngineSettings settings, PostgresBinaries binaries, Poller poller, DriftLog drift, Runnable onExit) {
         this.settings = settings;
+        this.credentials = settings.credentials();
         this.binaries = binaries;
         this.poller = poller;
         this.drift = drift;
@@ -70,14 +67,11 @@ public final class LocalServer {
         this.wal = new WalDirectory(settings.data());
         this.postmaster = new Postmaster(settings, poller, onExit);
         this.parameters = new DeclaredParameters(settings);
-        this.address = new Endpoint("127.0.0.1", settings.network().port());
+        Endpoint address = new Endpoint("127.0.0.1", settings.network().port());
         this.unusableData = new UnusableDataMarker(settings);
         // The certificate need not be valid for the loopback address.
         this.client = new PostgresClient(
-                        address,
-                        settings.credentials().username(),
-                        settings.credentials().password(),
-                        ReplicationTls.DEFAULT)
+                        address, credentials.username(), credentials.password(), ReplicationTls.DEFAULT)
                 .withConnectionPool();
         this.postmasterProbe = new PostmasterProbe(address, poller::now);
     }
@@ -110,18 +104,23 @@ public final class LocalServer {
         return wal;
     }
 
-    /** Returns the client for SQL queries. */
     public PostgresClient sqlClient() {
         return client;
     }
 
+    /** Runs {@link PostgresClient#queryValue} on this server, with the call timeout. */
+    public Optional<String> queryValue(String sql, Object... parameters) throws PostgresException {
+        return client.queryValue(timeouts().call(), sql, parameters);
+    }
+
+    /** Runs the callback on a connection to this server, with the call timeout. */
+    public <T> T withConnection(PostgresClient.ConnectionCallback<T> callback) throws PostgresException {
+        return client.withConnection(timeouts().call(), callback);
+    }
+
     /** Returns a client for another node's server, with the same credentials. */
     public PostgresClient clientFor(Endpoint address) {
-        return new PostgresClient(
-                address,
-                settings.credentials().username(),
-                settings.credentials().password(),
-                settings.credentials().tls());
+        return new PostgresClient(address, credentials.username(), credentials.password(), credentials.tls());
     }
 
     public boolean isRunning() {
@@ -136,13 +135,9 @@ public final class LocalServer {
         return postmaster.isReady();
     }
 
-    /**
-     * Returns whether any server process is running in the data directory, including one that has outlived the
-     * postmaster.
-     */
+    /** Returns whether any server process is running, including one that has outlived the postmaster. */
     public boolean hasProcesses() {
-        return postmaster.isRunning()
-                || !PostgresProcesses.list(settings.data()).isEmpty();
+        return isRunning() || !PostgresProcesses.list(settings.data()).isEmpty();
     }
 
     public void start() throws PostgresException, InterruptedException {
@@ -171,21 +166,22 @@ public final class LocalServer {
             throw failure;
         }
         parameters.revertToLastKnownGood(String.valueOf(failure.getMessage()));
-        configure(
-                lastWritten.get().settings().withParameters(effectiveParameters()),
-                lastWritten.get().clientsBlocked());
+        rewriteParameters();
         try {
             postmaster.start(binaries);
             awaitObservation();
         } catch (PostgresException e) {
             // The parameters were not the cause.
             parameters.save(before);
-            configure(
-                    lastWritten.get().settings().withParameters(effectiveParameters()),
-                    lastWritten.get().clientsBlocked());
+            rewriteParameters();
             failure.addSuppressed(e);
             throw failure;
         }
+    }
+
+    private void rewriteParameters() throws PostgresException {
+        WrittenSettings written = lastWritten.orElseThrow();
+        configure(written.settings().withParameters(effectiveParameters()), written.clientsBlocked());
     }
 
     public DeclaredParameters parameters() {
@@ -256,12 +252,12 @@ public final class LocalServer {
         }
         Lsn end = observed.flushed().get();
         long timeline = wal.timelineAt(end, observed.segmentSize()).orElse(observed.timeline());
-        return observed.withWalEnd(timeline, endKnownForStart.equals(observed.startedAt()));
+        return observed.withTimeline(timeline).withEndKnown(endKnownForStart.equals(observed.startedAt()));
     }
 
     /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
     public Lsn writeWalMarker() throws PostgresException {
-        return client.queryValue(timeouts().call(), "SELECT pg_logical_emit_message(false, 'holdfast', '')")
+        return queryValue("SELECT pg_logical_emit_message(false, 'holdfast', '')")
                 .map(Lsn::parse)
                 .orElseThrow(() -> new PostgresException("pg_logical_emit_message returned no LSN"));
     }
@@ -322,9 +318,7 @@ public final class LocalServer {
         }
     }
 
-    /**
-     * Returns whether the server has reloaded its configuration since {@link PostgresClient#CONF_LOAD_TIME} returned {@code before}.
-     */
+    /** Returns whether the server has reloaded since {@link PostgresClient#CONF_LOAD_TIME} returned that value. */
     public static boolean hasReloadedSince(Optional<String> before, Connection connection) throws PostgresException {
         try {
             return !PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME)
@@ -353,7 +347,7 @@ public final class LocalServer {
     public void configure(DataDirectory directory, ManagedSettings desired, boolean clientsBlocked)
             throws PostgresException {
         lastWritten = Optional.of(new WrittenSettings(desired, clientsBlocked));
-        directory.configure(desired, settings.credentials(), settings.network(), clientsBlocked);
+        directory.configure(desired, credentials, settings.network(), clientsBlocked);
         removeOverrides(directory);
     }
 
@@ -394,18 +388,11 @@ public final class LocalServer {
                 settings.network().listenAddresses(),
                 effectiveParameters(),
                 upstream.map(from -> new ManagedSettings.UpstreamConnection(
-                        from,
-                        settings.node(),
-                        settings.credentials().username(),
-                        settings.credentials().password(),
-                        settings.credentials().tls())),
+                        from, settings.node(), credentials.username(), credentials.password(), credentials.tls())),
                 Optional.of(ManagedSettings.UNSATISFIABLE_QUORUM));
     }
 
-    /**
-     * Creates a standby's replication slot unless it exists. A slot whose WAL is lost is recreated. Tolerates
-     * concurrent creation.
-     */
+    /** Creates a standby's slot unless it exists, or recreates it if its WAL is lost. Tolerates concurrent calls. */
     public void createSlot(PostgresClient target, String slot) throws PostgresException {
         target.withConnection(timeouts().call(), connection -> {
             PostgresClient.queryValue(

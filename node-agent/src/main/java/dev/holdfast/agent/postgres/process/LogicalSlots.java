@@ -25,8 +25,7 @@ public final class LogicalSlots {
      * synchronization and hold back {@code catalog_xmin}. Slots that were created on the standby itself are kept.
      */
     public static void dropOrphans(LocalServer standby) throws PostgresException {
-        standby.sqlClient()
-                .queryValue(standby.timeouts().call(), """
+        standby.queryValue("""
                         SELECT string_agg(slot_name, ', ') FROM (
                             SELECT slot_name, pg_drop_replication_slot(slot_name) FROM pg_replication_slots AS s
                             WHERE pg_is_in_recovery() AND slot_type = 'logical' AND NOT active

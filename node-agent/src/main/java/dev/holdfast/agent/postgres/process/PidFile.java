@@ -17,7 +17,6 @@ final class PidFile {
         this.file = data.resolve("postmaster.pid");
     }
 
-    /** Returns the PID of the postmaster. */
     Optional<Long> pid() {
         return readLine(0)
                 .filter(pid -> pid.chars().allMatch(Character::isDigit) && !pid.isEmpty())

@@ -2,6 +2,8 @@ package dev.holdfast.agent.postgres.process;
 
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.ReplicationTls;
+import dev.holdfast.agent.postgres.process.ServerObservation.Receiver;
+import dev.holdfast.agent.postgres.process.ServerObservation.Standby;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
@@ -19,10 +21,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.commons.dbcp2.BasicDataSource;
-import org.jspecify.annotations.Nullable;
 
 /** An SQL client for the node's own server or its upstream. Every call has a timeout. */
 public final class PostgresClient implements AutoCloseable {
@@ -93,25 +95,22 @@ public final class PostgresClient implements AutoCloseable {
 
     /** Creates a client that opens a new connection for each query. */
     PostgresClient(Endpoint address, String username, String password, ReplicationTls tls) {
+        this(address, username, password, tls, Optional.empty());
+    }
+
+    private PostgresClient(
+            Endpoint address, String username, String password, ReplicationTls tls, Optional<BasicDataSource> pool) {
         this.address = address;
         this.username = username;
         this.password = password;
         this.tls = tls;
-        this.pool = Optional.empty();
-    }
-
-    private PostgresClient(PostgresClient unpooled, BasicDataSource pool) {
-        this.address = unpooled.address;
-        this.username = unpooled.username;
-        this.password = unpooled.password;
-        this.tls = unpooled.tls;
-        this.pool = Optional.of(pool);
+        this.pool = pool;
     }
 
     /** Returns a client that pools a few connections, because each new one costs a process and a handshake. */
     public PostgresClient withConnectionPool() {
         BasicDataSource dataSource = new BasicDataSource();
-        dataSource.setUrl(jdbcUrl());
+        dataSource.setUrl(jdbcUrl(DATABASE));
         // Without these, DBCP prints two lines to standard output for each failed connection attempt.
         dataSource.setUsername(username);
         dataSource.setPassword(password);
@@ -122,7 +121,7 @@ public final class PostgresClient implements AutoCloseable {
         dataSource.setMaxIdle(MAX_IDLE_CONNECTIONS);
         dataSource.setTestOnBorrow(true);
         dataSource.setValidationQueryTimeout(VALIDATION_TIMEOUT);
-        return new PostgresClient(this, dataSource);
+        return new PostgresClient(address, username, password, tls, Optional.of(dataSource));
     }
 
     /** Closes the pooled connections, if any. */
@@ -189,7 +188,7 @@ public final class PostgresClient implements AutoCloseable {
     }
 
     static ServerObservation observe(Connection connection) throws SQLException {
-        List<ServerObservation.Standby> standbys = new ArrayList<>();
+        List<Standby> standbys = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             try (ResultSet row = statement.executeQuery(STANDBYS)) {
                 while (row.next()) {
@@ -232,7 +231,7 @@ public final class PostgresClient implements AutoCloseable {
 
     /** Opens a new connection. */
     public Connection connect(Duration readTimeout) throws SQLException {
-        return open(jdbcUrl(), connectionProperties(readTimeout));
+        return open(jdbcUrl(DATABASE), connectionProperties(readTimeout));
     }
 
     /** Opens a new connection to the database, which receives all values in the server's text format. */
@@ -252,10 +251,6 @@ public final class PostgresClient implements AutoCloseable {
             connection.close();
             throw e;
         }
-    }
-
-    private String jdbcUrl() {
-        return jdbcUrl(DATABASE);
     }
 
     private String jdbcUrl(String database) {
@@ -282,10 +277,9 @@ public final class PostgresClient implements AutoCloseable {
         return properties;
     }
 
-    private static ServerObservation readObservation(ResultSet row, List<ServerObservation.Standby> standbys)
-            throws SQLException {
-        Optional<ServerObservation.Receiver> receiver = row.getBoolean("has_receiver")
-                ? Optional.of(new ServerObservation.Receiver(
+    private static ServerObservation readObservation(ResultSet row, List<Standby> standbys) throws SQLException {
+        Optional<Receiver> receiver = row.getBoolean("has_receiver")
+                ? Optional.of(new Receiver(
                         readText(row, "status"),
                         readText(row, "sender_host"),
                         row.getInt("sender_port"),
@@ -316,8 +310,8 @@ public final class PostgresClient implements AutoCloseable {
         return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
     }
 
-    private static ServerObservation.Standby readStandby(ResultSet row) throws SQLException {
-        return new ServerObservation.Standby(
+    private static Standby readStandby(ResultSet row) throws SQLException {
+        return new Standby(
                 readText(row, "application_name"),
                 readText(row, "state"),
                 readText(row, "sync_state"),
@@ -333,7 +327,6 @@ public final class PostgresClient implements AutoCloseable {
     }
 
     private static String readText(ResultSet row, String column) throws SQLException {
-        @Nullable String value = row.getString(column);
-        return value == null ? "" : value;
+        return Objects.requireNonNullElse(row.getString(column), "");
     }
 }

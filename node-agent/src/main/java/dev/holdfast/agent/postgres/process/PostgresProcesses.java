@@ -80,8 +80,7 @@ final class PostgresProcesses {
             return false;
         }
         try {
-            String status =
-                    Files.readString(PROC.resolve(Long.toString(process.pid())).resolve("stat"));
+            String status = Files.readString(PROC.resolve(process.pid() + "/stat"));
             int state = status.lastIndexOf(')') + 2;
             return state >= status.length() || status.charAt(state) != ZOMBIE;
         } catch (IOException e) {
@@ -91,8 +90,7 @@ final class PostgresProcesses {
 
     private static boolean runsIn(long pid, Path data) {
         try {
-            Path workingDirectory =
-                    Files.readSymbolicLink(PROC.resolve(Long.toString(pid)).resolve("cwd"));
+            Path workingDirectory = Files.readSymbolicLink(PROC.resolve(pid + "/cwd"));
             return workingDirectory.equals(data.toRealPath());
         } catch (AccessDeniedException e) {
             return probablyRunsIn(pid, data);
@@ -121,21 +119,14 @@ final class PostgresProcesses {
                 .filter(PostgresProcesses::isPostgresProcess)
                 .orElse(pid);
         boolean isOrphan = postmaster == pid && commandLine(pid).startsWith(TITLE_PREFIX);
-        return isOrphan
-                || new PidFile(data)
-                        .pid()
-                        .filter(recorded -> recorded == postmaster)
-                        .isPresent();
+        return isOrphan || new PidFile(data).pid().equals(Optional.of(postmaster));
     }
 
     private static boolean isPostgresProcess(long pid) {
         return POSTGRES_COMMAND.matcher(commandLine(pid)).find();
     }
 
-    /**
-     * Uses a stream, because a channel fails in an interrupted thread, which would make a running process appear to
-     * have exited.
-     */
+    /** Uses a stream: a channel fails in an interrupted thread, which would look as if the process had exited. */
     private static String commandLine(long pid) {
         try (InputStream input = new FileInputStream(PROC + "/" + pid + "/cmdline")) {
             return new String(input.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -36,10 +36,7 @@ public final class Postmaster {
 
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
-    /**
-     * A switchover waits for the exit, so the agent first relies on the exit notification. After this time, polling is
-     * sufficient.
-     */
+    /** How long the exit notification is awaited, because a switchover needs it promptly. Polling follows. */
     private static final Duration EXIT_NOTIFICATION_WAIT = Duration.ofMillis(500);
 
     /** The operating system reports the exit only of child processes. */
@@ -57,10 +54,7 @@ public final class Postmaster {
         IMMEDIATE,
         /** A fast shutdown that does not wait for slow standbys to receive the last WAL. */
         FAST,
-        /**
-         * A fast shutdown that gives standbys the whole stop timeout to receive the last WAL, of which there is no
-         * other copy.
-         */
+        /** A fast shutdown that gives standbys the whole stop timeout to receive the only copy of the last WAL. */
         FAST_AWAIT_STANDBYS
     }
 
@@ -70,11 +64,7 @@ public final class Postmaster {
     private final PidFile pidFile;
     private final AtomicReference<@Nullable ProcessHandle> cachedProcess = new AtomicReference<>();
 
-    /**
-     * Creates the controller.
-     *
-     * @param onExit called on an arbitrary thread when the postmaster exits
-     */
+    /** Calls {@code onExit} on an arbitrary thread when the postmaster exits. */
     Postmaster(EngineSettings settings, Poller poller, Runnable onExit) {
         this.settings = settings;
         this.poller = poller;
@@ -82,10 +72,7 @@ public final class Postmaster {
         this.pidFile = new PidFile(settings.data());
     }
 
-    /**
-     * Starts the server in a new session, so that it outlives the agent and receives no signals from the agent's
-     * terminal.
-     */
+    /** Starts the server in a new session, so that it outlives the agent and gets no signals from its terminal. */
     void start(PostgresBinaries binaries) throws PostgresException, InterruptedException {
         if (isRunning()) {
             return;
@@ -95,12 +82,9 @@ public final class Postmaster {
             // After a crash, the archiver remains until its command finishes, and prevents a new server from starting.
             killRemainingProcesses();
         }
-        List<String> arguments = new ArrayList<>();
-        arguments.addAll(List.of("-D", settings.data().toString()));
+        List<String> arguments = new ArrayList<>(List.of("-D", settings.data().toString()));
         arguments.addAll(List.of("-p", Integer.toString(settings.network().port())));
-        settings.configuration()
-                .ifPresent(directory ->
-                        arguments.addAll(List.of("-c", "config_file=" + directory.resolve("postgresql.conf"))));
+        arguments.addAll(settings.configFileArguments());
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(binaries.commandLine("postgres", arguments));
         try {

@@ -38,9 +38,7 @@ final class PostmasterProbe {
         }
     }
 
-    /**
-     * Throws unless the server responds on a new connection. The timeout applies separately to connecting and reading.
-     */
+    /** Throws unless the server responds on a new connection. Connecting and reading each get the timeout. */
     void ping(Duration timeout) throws PostgresException {
         lastSuccessAt = OptionalLong.empty();
         int millis = Math.toIntExact(timeout.toMillis());

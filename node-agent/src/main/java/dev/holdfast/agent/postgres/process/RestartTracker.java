@@ -61,9 +61,7 @@ public final class RestartTracker {
         }
     }
 
-    /**
-     * Returns the PID and start time from {@code postmaster.pid}, so that an unresponsive server can also be restarted.
-     */
+    /** Reads the PID and start time from {@code postmaster.pid}, so that an unresponsive server can be restarted. */
     private String currentRunId() throws PostgresException {
         try {
             if (!Files.exists(pidFile)) {

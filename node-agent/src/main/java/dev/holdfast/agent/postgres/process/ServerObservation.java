@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.process;
 
+import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
@@ -52,11 +53,7 @@ public record ServerObservation(
         logicalSlots = List.copyOf(logicalSlots);
     }
 
-    /**
-     * A standby's WAL receiver.
-     *
-     * @param upstreamEnd the end of WAL that the upstream last reported
-     */
+    /** A standby's WAL receiver, with the end of WAL that the upstream last reported. */
     public record Receiver(String status, String host, int port, Optional<Lsn> upstreamEnd) {}
 
     /**
@@ -74,8 +71,8 @@ public record ServerObservation(
             Optional<Lsn> replayed,
             String lastReply) {}
 
-    ServerObservation withWalEnd(long newTimeline, boolean newEndKnown) {
-        return with().timeline(newTimeline).endKnown(newEndKnown).build();
+    public PostgresRole role() {
+        return inRecovery ? PostgresRole.STANDBY : PostgresRole.PRIMARY;
     }
 
     /** Returns whether the required number of the quorum's standbys have flushed WAL up to the position. */
@@ -99,22 +96,16 @@ public record ServerObservation(
                 .anyMatch(flushed -> flushed.compareTo(position) >= 0);
     }
 
-    /**
-     * Returns how far a standby's replay lags behind the upstream's reported end of WAL, or empty if that is unknown.
-     */
+    /** Returns how far a standby's replay lags behind the upstream's reported end of WAL; empty if unknown. */
     public Optional<Long> lagBytes() {
         return receiver.flatMap(Receiver::upstreamEnd).flatMap(end -> replayed.map(end::bytesAheadOf));
     }
 
-    /**
-     * Returns the cluster's end of WAL: a primary's flush LSN, or the position that a standby's upstream reported, if
-     * any.
-     */
+    /** Returns the cluster's end of WAL: a primary's flush LSN, or what a standby's upstream reported, if any. */
     public Optional<Lsn> lastKnownLsn() {
         return inRecovery ? receiver.flatMap(Receiver::upstreamEnd) : flushed;
     }
 
-    /** Returns whether this is a streaming standby. */
     public boolean isStreaming() {
         return inRecovery
                 && receiver.filter(from -> from.status().equals("streaming")).isPresent();

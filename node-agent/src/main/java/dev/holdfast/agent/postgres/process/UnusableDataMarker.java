@@ -53,13 +53,14 @@ public final class UnusableDataMarker {
 
     /** Returns the directory that {@code pg_wal} links to, or linked to when the marker was set; empty if it does not exist. */
     public Optional<Path> walLinkTarget() throws PostgresException {
+        if (isSet()) {
+            return readRecordedPath(0);
+        }
         Path link = data.resolve("pg_wal");
         try {
-            return isSet()
-                    ? readRecordedPath(0)
-                    : Files.isSymbolicLink(link) && Files.isDirectory(link)
-                            ? Optional.of(link.toRealPath())
-                            : Optional.empty();
+            return Files.isSymbolicLink(link) && Files.isDirectory(link)
+                    ? Optional.of(link.toRealPath())
+                    : Optional.empty();
         } catch (IOException e) {
             throw new PostgresException("Cannot resolve " + link + ": " + e.getMessage(), e);
         }

@@ -35,20 +35,13 @@ public final class DivergedWalTracker {
      */
     private static final int MAX_ENTRIES = 8;
 
-    /**
-     * In characters. Every report includes all entries, and a failed tool can print a lot. The agent's log has the full
-     * text.
-     */
+    /** In characters. Every report includes all entries, and tools can be verbose. The log has the full text. */
     private static final int MAX_METHOD_LENGTH = 500;
 
     private final Path file;
     private final LocalServer local;
 
-    /**
-     * Creates the tracker.
-     *
-     * @param file stores the most recent entries, outside the data directory
-     */
+    /** Stores the most recent entries in the file, which must be outside the data directory. */
     public DivergedWalTracker(Path file, LocalServer local) {
         this.file = file;
         this.local = local;

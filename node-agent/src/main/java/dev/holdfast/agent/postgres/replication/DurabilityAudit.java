@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Checks that a commit is acknowledged only after the synchronous quorum has flushed it. Not thread-safe.
- */
+/** Checks that a commit is acknowledged only after the synchronous quorum has flushed it. Not thread-safe. */
 public final class DurabilityAudit {
 
     private static final String SENDERS = """
@@ -53,7 +51,7 @@ public final class DurabilityAudit {
 
     /** Records that the server, in either role, reports WAL as flushed that a power failure would lose. */
     public void checkFsync() throws PostgresException {
-        if (local.sqlClient().queryValue(local.timeouts().call(), "SHOW fsync").equals(Optional.of("off"))) {
+        if (local.queryValue("SHOW fsync").equals(Optional.of("off"))) {
             local.driftLog().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
         }
     }
@@ -64,7 +62,7 @@ public final class DurabilityAudit {
             commitSetting.run();
         }
         List<Sender> previous = suspects;
-        suspects = local.sqlClient().withConnection(local.timeouts().call(), DurabilityAudit::querySenders).stream()
+        suspects = local.withConnection(DurabilityAudit::querySenders).stream()
                 .filter(sender -> sender.isForeign(quorum))
                 .toList();
         for (Sender sender : suspects) {
@@ -76,17 +74,11 @@ public final class DurabilityAudit {
     }
 
     private void terminateSender(Sender sender, SyncQuorum quorum) throws PostgresException {
-        local.driftLog()
-                .record(
-                        "Terminated a replication connection from " + sender.client()
-                                + " that used the name or slot of a standby (application_name \"" + sender.name()
-                                + "\", slot \"" + sender.slot() + "\"). Give that client its own name and slot",
-                        sender.countsToward(quorum));
-        local.sqlClient()
-                .queryValue(
-                        local.timeouts().call(),
-                        "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE pid = ?",
-                        sender.pid());
+        String drift = "Terminated a replication connection from " + sender.client()
+                + " that used the name or slot of a standby (application_name \"" + sender.name()
+                + "\", slot \"" + sender.slot() + "\"). Give that client its own name and slot";
+        local.driftLog().record(drift, sender.countsToward(quorum));
+        local.queryValue("SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE pid = ?", sender.pid());
     }
 
     private static List<Sender> querySenders(Connection connection) throws SQLException {

@@ -20,11 +20,7 @@ public final class Promoter {
     private final SyncQuorumApplier quorumApplier;
     private final Runnable onPromotion;
 
-    /**
-     * Creates the promoter.
-     *
-     * @param onPromotion called as soon as the server has become a primary
-     */
+    /** Calls {@code onPromotion} as soon as the server has become a primary. */
     public Promoter(LocalServer local, SyncQuorumApplier quorumApplier, Runnable onPromotion) {
         this.local = local;
         this.quorumApplier = quorumApplier;
@@ -39,10 +35,7 @@ public final class Promoter {
         quorumApplier.recordInitialQuorum(SyncQuorum.NONE, local.observe());
     }
 
-    /**
-     * Prepares a standby for promotion with this quorum. It keeps streaming, so the slow steps happen before writes are
-     * interrupted.
-     */
+    /** Prepares a standby for promotion. It keeps streaming, so the slow steps precede the write outage. */
     public ActionResult prepare(SyncQuorum quorum, Endpoint upstream) throws PostgresException, InterruptedException {
         if (!local.observe().inRecovery()) {
             throw new PostgresException("The server is already a primary");
@@ -67,7 +60,7 @@ public final class Promoter {
                 local.apply(settings, false);
             }
             quorumApplier.invalidate();
-            local.sqlClient().queryValue(local.timeouts().call(), "SELECT pg_promote(false)");
+            local.queryValue("SELECT pg_promote(false)");
             // No reload is needed: the quorum is already in effect, and the other settings matter only for a standby.
             local.configure(settings, false);
             ServerObservation started = ReplayWait.find(
@@ -87,10 +80,7 @@ public final class Promoter {
         return ActionResult.of("promoted");
     }
 
-    /**
-     * Cancels a requested promotion that may still complete, by stopping the server. The request does not survive a
-     * restart.
-     */
+    /** Cancels a pending promotion by stopping the server, because the request does not survive a restart. */
     public void cancelPromotion() throws PostgresException, InterruptedException {
         local.finishStopping();
         if (local.isRunning() && local.awaitObservation().inRecovery()) {
@@ -167,9 +157,7 @@ public final class Promoter {
                 && observed.primaryConninfo().isEmpty();
     }
 
-    /**
-     * Returns whether the files on disk are those of a primary. A canceled shutdown may have left those of a standby.
-     */
+    /** Returns whether the files on disk are a primary's. A canceled shutdown may have left those of a standby. */
     public boolean isConfiguredAsPrimary(Optional<SyncQuorum> quorum) throws PostgresException {
         return !local.dataDirectory().hasStandbySignal()
                 && local.dataDirectory().hasSettings(local.primarySettings(quorum.map(ManagedSettings::formatAny)));
@@ -185,13 +173,10 @@ public final class Promoter {
         return ActionResult.of("synchronous_standby_names is '" + ManagedSettings.formatAny(quorum) + "'");
     }
 
-    /**
-     * Rejects new client connections and terminates existing sessions. Commits that wait for a standby are never
-     * acknowledged.
-     */
+    /** Rejects new clients and terminates sessions. Commits that wait for a standby are never acknowledged. */
     public void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
         local.apply(local.primarySettings(quorum.map(ManagedSettings::formatAny)), true);
-        local.sqlClient().queryValue(local.timeouts().call(), """
+        local.queryValue("""
                 SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
                 WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()
                     AND NOT (usename = current_user AND application_name = ?)""", PostgresClient.APPLICATION_NAME);
@@ -215,7 +200,7 @@ public final class Promoter {
     }
 
     private boolean dropSlot(String name) throws PostgresException {
-        return local.sqlClient().withConnection(local.timeouts().call(), connection -> {
+        return local.withConnection(connection -> {
             PostgresClient.queryValue(
                     connection,
                     "SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots"

@@ -49,18 +49,12 @@ final class ReplayWait {
         return local.poller().find(timeout, () -> {
             Optional<T> found = search.find();
             if (found.isEmpty() && local.poller().now() - start >= GRACE_PERIOD.toNanos()) {
-                local.sqlClient()
-                        .queryValue(
-                                local.timeouts().call(),
-                                TERMINATE_CONFLICTING_SESSIONS,
-                                PostgresClient.APPLICATION_NAME)
+                local.queryValue(TERMINATE_CONFLICTING_SESSIONS, PostgresClient.APPLICATION_NAME)
                         .ifPresent(pids -> log.warn("Terminated sessions that blocked WAL replay: PID {}", pids));
-                local.sqlClient()
-                        .queryValue(local.timeouts().call(), RESUME_PAUSED_REPLAY)
-                        .ifPresent(_ -> local.driftLog()
-                                .record(
-                                        "WAL replay was paused. The agent resumed it to change the node's upstream",
-                                        false));
+                if (local.queryValue(RESUME_PAUSED_REPLAY).isPresent()) {
+                    String drift = "WAL replay was paused. The agent resumed it to change the node's upstream";
+                    local.driftLog().record(drift, false);
+                }
             }
             return found;
         });

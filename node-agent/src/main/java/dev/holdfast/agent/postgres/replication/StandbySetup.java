@@ -28,13 +28,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Makes the server a standby of an upstream with the least invasive method (repoint, rewind or clone), and detaches it.
- */
+/** Attaches the server to an upstream with the least invasive method (repoint, rewind or clone), or detaches it. */
 public final class StandbySetup {
 
     private static final Logger log = LoggerFactory.getLogger(StandbySetup.class);
@@ -89,13 +88,11 @@ public final class StandbySetup {
         DataDirectory data = local.dataDirectory();
         // Query this server before the upstream: while both are streaming, the one that is queried later appears to be
         // ahead.
-        Optional<ServerObservation> localState =
-                local.isRunning() ? Optional.of(local.awaitObservation()) : Optional.empty();
+        Optional<ServerObservation> own = local.isRunning() ? Optional.of(local.awaitObservation()) : Optional.empty();
         ServerObservation primary = awaitUpstream(
                 source,
                 observed -> !observed.inRecovery()
-                        || localState
-                                .filter(before -> canCascadeFrom(before, observed))
+                        || own.filter(before -> canCascadeFrom(before, observed))
                                 .isPresent());
         String systemIdentifier = data.readControlFile().systemIdentifier();
         if (!primary.systemIdentifier().equals(systemIdentifier)) {
@@ -127,16 +124,12 @@ public final class StandbySetup {
      * either to follow it to the new timeline at promotion, which shortens the write outage, or to fetch missing WAL
      * before its own promotion.
      */
-    private static boolean canCascadeFrom(ServerObservation localState, ServerObservation upstream) {
-        return localState.inRecovery()
-                && localState.endKnown()
-                && upstream.systemIdentifier().equals(localState.systemIdentifier())
-                && upstream.timeline() == localState.timeline()
-                && localState
-                                .flushed()
-                                .orElse(Lsn.ZERO)
-                                .compareTo(upstream.flushed().orElse(Lsn.ZERO))
-                        <= 0;
+    private static boolean canCascadeFrom(ServerObservation own, ServerObservation upstream) {
+        return own.inRecovery()
+                && own.endKnown()
+                && upstream.systemIdentifier().equals(own.systemIdentifier())
+                && upstream.timeline() == own.timeline()
+                && !upstream.flushed().orElse(Lsn.ZERO).isBefore(own.flushed().orElse(Lsn.ZERO));
     }
 
     /**
@@ -147,10 +140,8 @@ public final class StandbySetup {
     private boolean catchUpFromArchive(Endpoint upstream, PostgresClient source, ServerObservation primary)
             throws PostgresException, InterruptedException {
         Optional<String> command = local.settings().restoreCommand();
-        ServerObservation localState = local.awaitObservation();
-        if (command.isEmpty()
-                || localState.timeline() != primary.timeline()
-                || !lacksWalFor(localState, source, primary)) {
+        ServerObservation own = local.awaitObservation();
+        if (command.isEmpty() || own.timeline() != primary.timeline() || !lacksWalFor(own, source, primary)) {
             return false;
         }
         ManagedSettings settings = local.standbySettings(Optional.of(upstream));
@@ -196,10 +187,7 @@ public final class StandbySetup {
         return canKeepStreaming(local.observe(), upstream, source, primary);
     }
 
-    /**
-     * Also checks the upstream's files, because a WAL receiver reports streaming until it learns that the requested
-     * segment was removed.
-     */
+    /** Also checks the upstream's files, because a receiver reports streaming until it finds a segment removed. */
     private boolean canKeepStreaming(
             ServerObservation standby, Endpoint upstream, PostgresClient source, ServerObservation primary)
             throws PostgresException {
@@ -214,7 +202,7 @@ public final class StandbySetup {
         }
         stopPrimary();
         try (PostgresClient source = local.clientFor(upstream).withConnectionPool()) {
-            ServerObservation primary = awaitPrimary(source);
+            ServerObservation primary = awaitUpstream(source, observed -> !observed.inRecovery());
             local.createSlot(source, SlotName.of(local.settings().node()));
             divergedWal.measure(source, primary, token);
             copier.prepareClone(source);
@@ -304,10 +292,7 @@ public final class StandbySetup {
                 && local.isApplied(local.standbySettings(Optional.of(upstream)), observed);
     }
 
-    /**
-     * Stops the server if it may be a primary. That includes a frozen primary, which does not respond, and one that is
-     * already stopping.
-     */
+    /** Stops the server if it may be a primary, including one that is frozen or already stopping. */
     private void stopPrimary() throws PostgresException, InterruptedException {
         DataDirectory data = local.dataDirectory();
         boolean mayBePrimary = local.isStopping()
@@ -322,22 +307,16 @@ public final class StandbySetup {
     }
 
     private boolean stopReceiver() throws PostgresException, InterruptedException {
-        List<Boolean> idleChecks = new ArrayList<>();
+        AtomicInteger idleChecks = new AtomicInteger();
         return ReplayWait.pollUntil(local, local.timeouts().stream(), () -> {
-            boolean none = ensureNoReceiver();
-            if (!none) {
-                idleChecks.clear();
-            }
-            return none && idleChecks.add(true) && idleChecks.size() >= CHECKS_WITHOUT_RECEIVER;
+            idleChecks.set(ensureNoReceiver() ? idleChecks.get() + 1 : 0);
+            return idleChecks.get() >= CHECKS_WITHOUT_RECEIVER;
         });
     }
 
-    /**
-     * Terminates the WAL receiver, and returns true if there was none. A receiver that is still connecting is visible
-     * only as a process.
-     */
+    /** Terminates the WAL receiver; returns true if there was none. While connecting, it shows only as a process. */
     private boolean ensureNoReceiver() throws PostgresException {
-        return local.sqlClient().queryValue(local.timeouts().call(), """
+        return local.queryValue("""
                         SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'walreceiver'
                         UNION ALL SELECT false FROM pg_stat_wal_receiver""").isEmpty();
     }
@@ -414,10 +393,6 @@ public final class StandbySetup {
                 method + retained.map(path -> "; the old data is in " + path).orElse(""), retained);
     }
 
-    private ServerObservation awaitPrimary(PostgresClient source) throws PostgresException, InterruptedException {
-        return awaitUpstream(source, observed -> !observed.inRecovery());
-    }
-
     /** Waits until the upstream responds and satisfies the predicate. */
     private ServerObservation awaitUpstream(PostgresClient source, Predicate<ServerObservation> suitable)
             throws PostgresException, InterruptedException {
@@ -429,7 +404,8 @@ public final class StandbySetup {
                 return suitable.test(observed.getLast());
             } catch (PostgresException e) {
                 failures.clear(); // Only the last failure is reported.
-                return !failures.add(e);
+                failures.add(e);
+                return false;
             }
         });
         if (!found) {
@@ -446,17 +422,17 @@ public final class StandbySetup {
                     "The standby is not streaming from " + upstream + ". Check the server log; if the"
                             + " upstream has removed WAL that the standby needs, reinitialize the standby");
         }
-        local.sqlClient().queryValue(local.timeouts().call(), """
+        local.queryValue("""
                 SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots
                 WHERE slot_type = 'physical' AND NOT active AND starts_with(slot_name, ?)""", SlotName.PREFIX);
         LogicalSlots.dropOrphans(local);
     }
 
     /** Checks a running standby for divergence. */
-    private boolean hasDiverged(PostgresClient source, ServerObservation primary, ServerObservation localState)
+    private boolean hasDiverged(PostgresClient source, ServerObservation primary, ServerObservation own)
             throws PostgresException {
-        Lsn end = localState.flushed().orElse(Lsn.ZERO);
-        return checkDivergence(source, primary, new WalDivergence.Local(localState.timeline(), end, false));
+        Lsn end = own.flushed().orElse(Lsn.ZERO);
+        return checkDivergence(source, primary, new WalDivergence.Local(own.timeline(), end, false));
     }
 
     /**
@@ -472,17 +448,17 @@ public final class StandbySetup {
                 : divergedWal.mayHaveDiverged(source, primary);
     }
 
-    private boolean checkDivergence(PostgresClient source, ServerObservation primary, WalDivergence.Local localState)
+    private boolean checkDivergence(PostgresClient source, ServerObservation primary, WalDivergence.Local own)
             throws PostgresException {
         TimelineHistory history = source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
         // Query the upstream again, because WAL that was just received may be ahead of the earlier observation.
         Lsn end = source.observe(local.timeouts().call()).written().orElseThrow();
-        boolean diverged = WalDivergence.compare(localState, new WalDivergence.Upstream(history, end))
-                == WalDivergence.Result.DIVERGED;
-        if (diverged && localState.timeline() == primary.timeline()) {
+        boolean diverged =
+                WalDivergence.compare(own, new WalDivergence.Upstream(history, end)) == WalDivergence.Result.DIVERGED;
+        if (diverged && own.timeline() == primary.timeline()) {
             // A rewind or clone could destroy the only copy of acknowledged writes.
-            String problem = "This node is ahead of the primary on timeline " + localState.timeline() + ", at LSN "
-                    + localState.end()
+            String problem = "This node is ahead of the primary on timeline " + own.timeline() + ", at LSN "
+                    + own.end()
                     + ", so the primary may have been rolled back. Fail over, or reinitialize this node to discard its data";
             local.driftLog().record(problem, false);
             throw new PostgresException(problem);

@@ -49,11 +49,6 @@ public final class SyncQuorumApplier {
     private final Executor executor;
     private volatile Optional<EffectiveQuorum> effective = Optional.empty();
 
-    /**
-     * Creates the applier.
-     *
-     * @param executor runs background work
-     */
     public SyncQuorumApplier(LocalServer local, Executor executor) {
         this.local = local;
         this.executor = executor;
@@ -121,20 +116,15 @@ public final class SyncQuorumApplier {
         effective = Optional.of(verified);
     }
 
-    /**
-     * Detects a change from any source, such as an edit of postgresql.conf. An aborted stop writes the unsatisfiable
-     * quorum.
-     */
+    /** Detects a change from any source, such as postgresql.conf. An aborted stop writes the unsatisfiable quorum. */
     private void recordDrift(ServerObservation observed) {
         String actual = observed.synchronousStandbyNames();
         effective
                 .filter(known -> known.serverStartedAt().equals(observed.startedAt()))
                 .map(known -> ManagedSettings.formatAny(known.quorum()))
                 .filter(expected -> !expected.equals(actual) && !actual.equals(ManagedSettings.UNSATISFIABLE_QUORUM))
-                .ifPresent(expected -> local.driftLog()
-                        .record(
-                                "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'",
-                                true));
+                .map(expected -> "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'")
+                .ifPresent(drift -> local.driftLog().record(drift, true));
     }
 
     private EffectiveQuorum recordEffective(SyncQuorum desired) throws PostgresException {
@@ -174,8 +164,7 @@ public final class SyncQuorumApplier {
             return;
         }
         log.warn("Terminating WAL senders that have not loaded the new synchronous_standby_names");
-        local.sqlClient()
-                .queryValue(local.timeouts().call(), "SELECT count(pg_terminate_backend(pid))" + outdatedSenders);
+        local.queryValue("SELECT count(pg_terminate_backend(pid))" + outdatedSenders);
         if (!awaitNoRows("SELECT pid" + outdatedSenders)) {
             throw new PostgresException("A WAL sender has not loaded the new synchronous_standby_names");
         }
@@ -184,10 +173,7 @@ public final class SyncQuorumApplier {
     private boolean awaitNoRows(String query) throws PostgresException, InterruptedException {
         return local.poller()
                 .pollUntil(
-                        local.timeouts().call(),
-                        () -> local.sqlClient()
-                                .queryValue(local.timeouts().call(), query)
-                                .isEmpty());
+                        local.timeouts().call(), () -> local.queryValue(query).isEmpty());
     }
 
     /** Commits repeatedly until one commit is observed to wait for standbys. From then on, all commits wait. */
@@ -198,20 +184,16 @@ public final class SyncQuorumApplier {
             statement.execute("SET synchronous_commit = on");
             String pid =
                     PostgresClient.queryValue(canary, "SELECT pg_backend_pid()").orElseThrow();
+            String isWaiting = "SELECT 1 FROM pg_stat_activity WHERE pid = ?::int AND wait_event = 'SyncRep'";
             CanaryCommit commit = new CanaryCommit(statement);
             try {
                 blocked = local.poller().pollUntil(local.timeouts().call(), () -> {
                     commit.startIfIdle(executor);
-                    return local.sqlClient()
-                            .queryValue(
-                                    local.timeouts().call(),
-                                    "SELECT 1 FROM pg_stat_activity WHERE pid = ?::int AND wait_event = 'SyncRep'",
-                                    pid)
-                            .isPresent();
+                    return local.queryValue(isWaiting, pid).isPresent();
                 });
             } finally {
                 // Terminate the session, because a canceled wait would look like an acknowledged commit.
-                local.sqlClient().queryValue(local.timeouts().call(), "SELECT pg_terminate_backend(?::int)", pid);
+                local.queryValue("SELECT pg_terminate_backend(?::int)", pid);
             }
         } catch (SQLException e) {
             // After the commit was observed to wait, an error from the terminated session is expected.

@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Verifies that the primary's commits are acknowledged, by writing a row to {@code holdfast.ledger}. */
 public final class WriteVerifier {
@@ -35,11 +34,11 @@ public final class WriteVerifier {
      *
      * @throws PostgresException if the commit is not acknowledged in time
      */
-    public static void verify(PostgresClient postgresClient, Duration callTimeout, FencingToken token)
+    public static void verify(PostgresClient client, Duration callTimeout, FencingToken token)
             throws PostgresException {
-        String backendPid = "";
-        try (Connection connection = postgresClient.connect(ACK_TIMEOUT)) {
-            backendPid = PostgresClient.queryValue(connection, "SELECT pg_backend_pid()")
+        String pid = "";
+        try (Connection connection = client.connect(ACK_TIMEOUT)) {
+            pid = PostgresClient.queryValue(connection, "SELECT pg_backend_pid()")
                     .orElseThrow();
             prepareTable(connection);
             try (PreparedStatement statement = connection.prepareStatement(UPSERT_ROW)) {
@@ -55,7 +54,7 @@ public final class WriteVerifier {
                 throw new PostgresException("Cannot read back the test write");
             }
         } catch (SQLException e) {
-            terminateBackend(postgresClient, callTimeout, backendPid);
+            terminateBackend(client, callTimeout, pid);
             throw new PostgresException(
                     "The test write was not acknowledged within " + ACK_TIMEOUT.toSeconds() + " s: " + e.getMessage(),
                     e);
@@ -78,11 +77,10 @@ public final class WriteVerifier {
         }
     }
 
-    private static void terminateBackend(PostgresClient postgresClient, Duration callTimeout, String backendPid)
+    private static void terminateBackend(PostgresClient client, Duration callTimeout, String pid)
             throws PostgresException {
-        if (!backendPid.isEmpty()) {
-            Optional<String> _ =
-                    postgresClient.queryValue(callTimeout, "SELECT pg_terminate_backend(?::int)", backendPid);
+        if (!pid.isEmpty()) {
+            client.queryValue(callTimeout, "SELECT pg_terminate_backend(?::int)", pid);
         }
     }
 }

@@ -20,11 +20,7 @@ public final class SlotWalLimit {
 
     private SlotWalLimit() {}
 
-    /**
-     * Returns a tenth of the disk size, and at least 1 GB.
-     *
-     * @param data the data directory, which need not exist yet
-     */
+    /** Returns a tenth of the disk size, and at least 1 GB. The data directory need not exist yet. */
     public static String computeLimit(Path data) throws PostgresException {
         Path walDirectory = data.resolve("pg_wal");
         Path existing = walDirectory;

@@ -7,11 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The ancestors of a timeline, oldest first, with their switch points.
- *
- * @param timeline the timeline that this history belongs to
- */
+/** The ancestors of a timeline, oldest first, with their switch points. */
 public record TimelineHistory(long timeline, List<Fork> forks) {
 
     /** An ancestor timeline, and the LSN at which the next timeline forked from it. */
@@ -53,9 +49,7 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
                 .findFirst();
     }
 
-    /**
-     * Returns the LSN up to which both histories have the same WAL, or empty if the timelines are equal or unrelated.
-     */
+    /** Returns the LSN up to which both have the same WAL, or empty if the timelines are equal or unrelated. */
     public Optional<Lsn> commonEnd(TimelineHistory other) {
         if (timeline == other.timeline) {
             return Optional.empty();

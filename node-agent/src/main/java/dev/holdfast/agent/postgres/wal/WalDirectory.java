@@ -53,15 +53,13 @@ public final class WalDirectory {
         String name = segmentName(0, end.value() - 1, segmentSize).substring(TIMELINE_DIGITS);
         return segments().stream()
                 .filter(each -> each.endsWith(name))
-                .map(each -> Long.parseLong(each.substring(0, TIMELINE_DIGITS), 16))
+                .map(WalDirectory::timelineOf)
                 .max(Long::compare);
     }
 
     /** Returns the newest timeline that has a segment, or empty if there is no WAL. */
     public Optional<Long> newestTimeline() throws PostgresException {
-        return segments().stream()
-                .map(each -> Long.parseLong(each.substring(0, TIMELINE_DIGITS), 16))
-                .max(Long::compare);
+        return segments().stream().map(WalDirectory::timelineOf).max(Long::compare);
     }
 
     /** Returns the timeline's history, or empty if its history file is missing. */
@@ -109,10 +107,7 @@ public final class WalDirectory {
         return WalReader.hasRecordAt(directory, segments(), from);
     }
 
-    /**
-     * Returns where the timeline forked from its parent: zero for the first timeline, and empty if its history file is
-     * missing.
-     */
+    /** Returns where the timeline forked from its parent: zero for the first, empty without a history file. */
     public Optional<Lsn> forkLsn(long timeline) throws PostgresException {
         return timeline == TimelineHistory.FIRST
                 ? Optional.of(Lsn.ZERO)
@@ -160,6 +155,11 @@ public final class WalDirectory {
         return new Lsn(position + remaining);
     }
 
+    /** Returns the timeline in the name of a WAL file. */
+    public static long timelineOf(String fileName) {
+        return Long.parseLong(fileName.substring(0, TIMELINE_DIGITS), 16);
+    }
+
     /** Returns the name of the segment that contains the position. */
     public static String segmentName(long timeline, long position, long segmentSize) {
         long number = Long.divideUnsigned(position, segmentSize);
@@ -178,11 +178,7 @@ public final class WalDirectory {
 
     private static int readInt(FileChannel channel, long position) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder());
-        while (bytes.hasRemaining()) {
-            if (channel.read(bytes, position + bytes.position()) < 0) {
-                throw new IOException("a WAL segment is truncated");
-            }
-        }
+        WalReader.fill(channel, bytes, position);
         return bytes.getInt(0);
     }
 

@@ -134,7 +134,7 @@ final class WalReader implements AutoCloseable {
         if (segments.isEmpty()) {
             throw new PostgresException("No WAL segments found in " + directory);
         }
-        ByteBuffer header = allocateBuffer(LONG_PAGE_HEADER_SIZE);
+        ByteBuffer header = ByteBuffer.allocate(LONG_PAGE_HEADER_SIZE).order(ByteOrder.nativeOrder());
         try (FileChannel any = FileChannel.open(directory.resolve(segments.getFirst()), StandardOpenOption.READ)) {
             fill(any, header, 0);
             try (WalReader reader = new WalReader(
@@ -184,9 +184,7 @@ final class WalReader implements AutoCloseable {
         return start.isPresent() ? readRecord(start.get(), previous) : Optional.empty();
     }
 
-    /**
-     * Returns the start of the next record, skipping the header at a page boundary. Empty if the page does not exist.
-     */
+    /** Returns the start of the next record, skipping any page header. Empty if the page does not exist. */
     private Optional<Long> recordStart(long position) throws IOException {
         if (!loadPage(position)) {
             return Optional.empty();
@@ -238,10 +236,7 @@ final class WalReader implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /**
-     * Loads the page that contains the position. Returns false if it does not exist, or is a stale page of a recycled
-     * segment.
-     */
+    /** Loads the page with the position. Returns false if it is missing, or a stale page of a recycled segment. */
     private boolean loadPage(long position) throws IOException {
         long address = position - position % page.capacity();
         if (address == pageAddress) {
@@ -284,11 +279,7 @@ final class WalReader implements AutoCloseable {
         return (position + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 
-    private static ByteBuffer allocateBuffer(int size) {
-        return ByteBuffer.wrap(new byte[size]).order(ByteOrder.nativeOrder());
-    }
-
-    private static void fill(FileChannel channel, ByteBuffer into, long position) throws IOException {
+    static void fill(FileChannel channel, ByteBuffer into, long position) throws IOException {
         into.clear();
         while (into.hasRemaining()) {
             if (channel.read(into, position + into.position()) < 0) {
