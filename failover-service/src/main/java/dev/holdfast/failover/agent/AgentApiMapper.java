@@ -1,12 +1,12 @@
 package dev.holdfast.failover.agent;
 
-import dev.holdfast.api.agent.AgentReport.Sender;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
@@ -35,16 +35,13 @@ final class AgentApiMapper {
                         source.forkedAt().orElse(Lsn.ZERO),
                         source.replayed()),
                 source.upstream(),
-                source.sender().map(AgentApiMapper::toSender),
+                source.sender()
+                        .map(sender -> new AgentReport.Sender(sender.effective(), sender.since(), sender.flushed())),
                 new AgentReport.Clock(source.instance(), source.uptime()),
                 source.exposure(),
                 new AgentReport.MaintenanceState(
                         source.clonedBy(), source.lastRestartId(), source.parameters(), Set.copyOf(source.slots())),
                 freshness);
-    }
-
-    private static AgentReport.Sender toSender(Sender source) {
-        return new AgentReport.Sender(source.effective(), source.since(), source.flushed());
     }
 
     private static Postgres toPostgresState(dev.holdfast.api.agent.AgentReport source) {
@@ -59,14 +56,10 @@ final class AgentApiMapper {
         };
     }
 
-    /**
-     * Returns the API action for a command, or empty if its upstream node is no longer declared.
-     *
-     * @param addresses looks up the PostgreSQL endpoint of a node
-     */
-    static Optional<CommandAction> toAction(NodeCommand nodeCommand, Function<NodeId, Optional<Endpoint>> addresses) {
-        return switch (nodeCommand) {
-            case NodeCommand.Create ignored -> Optional.of(new CommandAction.Create());
+    /** Returns the API action for a command, or empty if its upstream node is no longer declared. */
+    static Optional<CommandAction> toAction(NodeCommand command, Function<NodeId, Optional<Endpoint>> addresses) {
+        return switch (command) {
+            case NodeCommand.Create _ -> Optional.of(new CommandAction.Create());
             case NodeCommand.Detach detach -> Optional.of(new CommandAction.Detach(detach.syncQuorum()));
             case NodeCommand.Prepare prepare -> Optional.of(new CommandAction.Prepare(prepare.syncQuorum()));
             case NodeCommand.Promote promote -> Optional.of(new CommandAction.Promote(promote.syncQuorum()));
@@ -84,13 +77,13 @@ final class AgentApiMapper {
             case NodeCommand.Resume resume -> Optional.of(new CommandAction.Resume(resume.minimumPosition()));
             case NodeCommand.Synchronize synchronize ->
                 Optional.of(new CommandAction.Synchronize(synchronize.syncQuorum()));
-            case NodeCommand.Verify ignored -> Optional.of(new CommandAction.Verify());
+            case NodeCommand.Verify _ -> Optional.of(new CommandAction.Verify());
             case NodeCommand.Lease lease -> Optional.of(new CommandAction.Lease(lease.instance(), lease.until()));
-            case NodeCommand.Release ignored -> Optional.of(new CommandAction.Release());
+            case NodeCommand.Release _ -> Optional.of(new CommandAction.Release());
         };
     }
 
-    private static CommandAction.FenceMode toFenceMode(NodeCommand.ShutdownMode mode) {
+    private static CommandAction.FenceMode toFenceMode(ShutdownMode mode) {
         return switch (mode) {
             case FAST -> CommandAction.FenceMode.FAST;
             case IMMEDIATE -> CommandAction.FenceMode.IMMEDIATE;

@@ -6,10 +6,13 @@ import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.client.CallFailures;
+import dev.holdfast.failover.driver.ClusterDriver.CompletionListener;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -34,11 +37,6 @@ public final class AgentCommandDispatcher {
     private final Set<NodeCommand> inFlight = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, String> lastErrors = new ConcurrentHashMap<>();
 
-    /**
-     * Creates a dispatcher.
-     *
-     * @param statusPoller receives the node report from each command response
-     */
     public AgentCommandDispatcher(
             ClusterId cluster,
             AgentClientFactory clientFactory,
@@ -52,33 +50,27 @@ public final class AgentCommandDispatcher {
         this.nanoClock = nanoClock;
     }
 
-    /** Receives the result of a command once the agent has reported success or failure. */
-    @FunctionalInterface
-    public interface CompletionListener {
-        void onCompleted(boolean succeeded, String detail);
+    /** Sends the command asynchronously and passes the report in the response to the poller. Ignores unknown nodes. */
+    public void dispatch(NodeCommand command, NodeAddresses addresses, CompletionListener listener) {
+        Optional<Endpoint> address = addresses.agentOf(command.node());
+        Optional<CommandAction> action = AgentApiMapper.toAction(command, addresses::postgresOf);
+        if (address.isEmpty() || action.isEmpty() || !inFlight.add(command)) {
+            return;
+        }
+        executor.execute(() -> {
+            try {
+                send(command, action.get(), clientFactory.clientFor(address.get()), listener);
+            } finally {
+                inFlight.remove(command);
+            }
+        });
     }
 
-    /** Sends the command asynchronously. Ignores a command for a node that is no longer declared. */
-    public void dispatch(NodeCommand nodeCommand, NodeAddresses addresses, CompletionListener listener) {
-        addresses
-                .agentOf(nodeCommand.node())
-                .ifPresent(address -> AgentApiMapper.toAction(nodeCommand, addresses::postgresOf)
-                        .filter(action -> inFlight.add(nodeCommand))
-                        .ifPresent(action -> executor.execute(() -> {
-                            try {
-                                send(nodeCommand, action, clientFactory.clientFor(address), listener);
-                            } finally {
-                                inFlight.remove(nodeCommand);
-                            }
-                        })));
-    }
-
-    private void send(NodeCommand nodeCommand, CommandAction action, AgentApi agent, CompletionListener listener) {
-        NodeId node = nodeCommand.node();
+    private void send(NodeCommand command, CommandAction action, AgentApi agent, CompletionListener listener) {
+        NodeId node = command.node();
         long requestedAt = nanoClock.getAsLong();
         try {
-            CommandResponse response =
-                    agent.execute(new AgentCommand(cluster, node, nodeCommand.fencingToken(), action));
+            CommandResponse response = agent.execute(new AgentCommand(cluster, node, command.fencingToken(), action));
             if (response.outcome() == CommandOutcome.DONE) {
                 if (lastErrors.remove(node) != null) {
                     log.info(
@@ -89,24 +81,24 @@ public final class AgentCommandDispatcher {
                 }
                 listener.onCompleted(true, response.detail());
             } else if (response.outcome() == CommandOutcome.FAILED) {
-                logFailure(nodeCommand, response.detail());
+                logFailure(command, response.detail());
                 listener.onCompleted(false, response.detail());
             }
             response.report().ifPresent(report -> statusPoller.recordReport(report, requestedAt));
         } catch (RestClientException e) {
-            logFailure(nodeCommand, CallFailures.describe(e));
+            logFailure(command, CallFailures.describe(e));
         }
     }
 
-    private void logFailure(NodeCommand nodeCommand, String detail) {
-        String message = nodeCommand.getClass().getSimpleName() + ": " + detail;
-        if (!message.equals(lastErrors.put(nodeCommand.node(), message))) {
+    private void logFailure(NodeCommand command, String detail) {
+        String message = command.getClass().getSimpleName() + ": " + detail;
+        if (!message.equals(lastErrors.put(command.node(), message))) {
             log.warn(
                     "Command failed on node {} of cluster {} (step {}, epoch {}): {}",
-                    nodeCommand.node(),
+                    command.node(),
                     cluster,
-                    nodeCommand.fencingToken().step(),
-                    nodeCommand.fencingToken().epoch(),
+                    command.fencingToken().step(),
+                    command.fencingToken().epoch(),
                     message);
         }
     }

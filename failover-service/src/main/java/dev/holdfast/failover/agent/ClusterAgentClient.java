@@ -51,19 +51,13 @@ public final class ClusterAgentClient {
         }
     }
 
-    /**
-     * The result of a configuration reload.
-     *
-     * @param errors the error for each agent that did not respond
-     */
+    /** The response or the error of each agent after a configuration reload. */
     public record ReloadResponses(Map<NodeId, ReloadResponse> servers, Map<NodeId, String> errors) {}
 
     /** The response or the error of each agent. */
     private record Responses<T>(Map<NodeId, T> responses, Map<NodeId, String> errors) {}
 
-    /**
-     * Queries the status of all agents and waits at most {@code timeout}. An agent that hangs is reported as an error.
-     */
+    /** Queries all agents and waits at most {@code timeout}. An agent that hangs is reported as an error. */
     public StatusResponses queryStatus(NodeAddresses addresses, Duration timeout) {
         long requestedAt = nanoClock.getAsLong();
         Responses<AgentReport> results = callAll(addresses, timeout, clientFactory::clientFor, (node, agent) -> {
@@ -110,10 +104,12 @@ public final class ClusterAgentClient {
         await(pending, timeout);
         Map<NodeId, T> received = Map.copyOf(responses);
         Map<NodeId, String> failures = new HashMap<>();
-        addresses.agents().keySet().stream()
-                .filter(node -> !received.containsKey(node))
-                .forEach(node -> failures.put(
-                        node, errors.getOrDefault(node, "no response within " + timeout.toMillis() + " ms")));
+        String timedOut = "no response within " + timeout.toMillis() + " ms";
+        for (NodeId node : addresses.agents().keySet()) {
+            if (!received.containsKey(node)) {
+                failures.put(node, errors.getOrDefault(node, timedOut));
+            }
+        }
         return new Responses<>(received, failures);
     }
 

@@ -5,7 +5,7 @@ import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.ClusterSettings;
 import java.time.Duration;
 import java.util.List;
@@ -30,16 +30,15 @@ public final class PostgresDriver implements ClusterDriver {
     }
 
     @Override
-    public void track(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
-        addresses = NodeAddresses.of(clusterSnapshot.nodes());
+    public void track(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
+        addresses = NodeAddresses.of(snapshot.nodes());
         statusPoller.track(
                 addresses.agents(),
                 record.map(known -> known.fencingToken().epoch()).orElse(0L));
     }
 
     @Override
-    public Map<NodeId, AgentReport> reports(
-            ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
+    public Map<NodeId, AgentReport> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
         return statusPoller.reports();
     }
 
@@ -49,8 +48,8 @@ public final class PostgresDriver implements ClusterDriver {
     }
 
     @Override
-    public void dispatch(NodeCommand nodeCommand, CompletionListener listener) {
-        dispatcher.dispatch(nodeCommand, addresses, listener::onCompleted);
+    public void dispatch(NodeCommand command, CompletionListener listener) {
+        dispatcher.dispatch(command, addresses, listener);
     }
 
     @Override

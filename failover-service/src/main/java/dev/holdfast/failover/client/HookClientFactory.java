@@ -7,8 +7,6 @@ import org.springframework.web.client.RestClient;
 @FunctionalInterface
 public interface HookClientFactory {
 
-    /**
-     * Returns a client without credentials whose requests, including reading the body, complete within {@code timeout}.
-     */
+    /** Returns a client without credentials. The timeout includes reading the response body. */
     RestClient withTimeout(Duration timeout);
 }

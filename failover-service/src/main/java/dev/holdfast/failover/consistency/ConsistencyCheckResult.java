@@ -34,10 +34,7 @@ public record ConsistencyCheckResult(
 
     /** Returns whether an operator should investigate. */
     public boolean needsAttention() {
-        return switch (outcome) {
-            case DIFFERENT, FAILED -> true;
-            case SAME, UNDECIDED -> false;
-        };
+        return outcome == Outcome.DIFFERENT || outcome == Outcome.FAILED;
     }
 
     static ConsistencyCheckResult withoutComparison(String name, Outcome outcome, String detail) {

@@ -56,12 +56,7 @@ public final class ConsistencyChecker implements AutoCloseable {
     /** A node and the endpoint of its agent. */
     public record CheckTarget(NodeId node, Endpoint agent) {}
 
-    /**
-     * Creates a checker.
-     *
-     * @param retryInterval delay between two attempts of a check, such as {@link #RETRY_INTERVAL}
-     * @param onComplete called when all checks have finished; must not block
-     */
+    /** Creates a checker that calls {@code onComplete}, which must not block, when all checks have finished. */
     public ConsistencyChecker(
             ClusterId cluster,
             AgentClientFactory clientFactory,

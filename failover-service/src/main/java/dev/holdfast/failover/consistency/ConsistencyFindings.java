@@ -7,12 +7,7 @@ import java.util.stream.Collectors;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The state of a cluster as verified after a failover.
- *
- * @param members the state of each node
- * @param checks the results of the declared consistency checks
- */
+/** The state of the nodes and the results of the declared consistency checks after a failover. */
 public record ConsistencyFindings(List<MemberState> members, List<ConsistencyCheckResult> checks) {
 
     private static final JsonMapper JSON = HoldfastJson.jsonMapper();
@@ -38,11 +33,7 @@ public record ConsistencyFindings(List<MemberState> members, List<ConsistencyChe
                 JSON.convertValue(checks, MAP_LIST_TYPE));
     }
 
-    /**
-     * Reads findings from the details of a journal event.
-     *
-     * @param evidence the result of {@link #evidence}; other keys are ignored
-     */
+    /** Reads the result of {@link #evidence} from the details of a journal event, ignoring other keys. */
     public static ConsistencyFindings of(Map<String, Object> evidence) {
         return new ConsistencyFindings(
                 List.of(JSON.convertValue(evidence.getOrDefault("members", List.of()), MemberState[].class)),

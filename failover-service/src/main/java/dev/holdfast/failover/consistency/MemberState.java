@@ -25,11 +25,7 @@ public record MemberState(
         Optional<WalPosition> position,
         boolean following) {
 
-    /**
-     * Derives the state of a node.
-     *
-     * @param report the agent's report, if it is fresh
-     */
+    /** Derives the state of a node. The report must be fresh, or else empty. */
     public static MemberState of(NodeId node, HealthStatus health, Optional<AgentReport> report, NodeId primary) {
         return new MemberState(
                 node,

@@ -4,7 +4,7 @@ import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.ClusterSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -24,12 +24,10 @@ public interface ClusterDriver extends AutoCloseable {
      *
      * @param record empty while the cluster has no primary
      */
-    void track(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record);
+    void track(ClusterSnapshot snapshot, Optional<PrimaryRecord> record);
 
-    /**
-     * Returns the last known state of the nodes. Must not query them, because it is called inside store transactions.
-     */
-    Map<NodeId, AgentReport> reports(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record);
+    /** Returns the last known state of the nodes. Must not query them, because it runs in store transactions. */
+    Map<NodeId, AgentReport> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record);
 
     /** Returns whether a missing report means that the node is unreachable, rather than not yet polled. */
     boolean hasPolledAllNodes();
@@ -38,7 +36,7 @@ public interface ClusterDriver extends AutoCloseable {
      * Executes the command asynchronously. An in-flight command is not sent twice. A finished command may be sent
      * again, because commands are idempotent.
      */
-    void dispatch(NodeCommand nodeCommand, CompletionListener listener);
+    void dispatch(NodeCommand command, CompletionListener listener);
 
     /** Observes the nodes less closely, until the period ends or {@link #track} is called. */
     default void idleFor(Duration period) {}

@@ -52,12 +52,7 @@ public final class HookDispatcher implements AutoCloseable {
     private final Set<String> started = new HashSet<>();
     private final Map<String, HookResult> results = new ConcurrentHashMap<>();
 
-    /**
-     * Creates the dispatcher.
-     *
-     * @param executor runs the calls of each hook
-     * @param onFinished called when a run has finished; must not block
-     */
+    /** Creates a dispatcher that calls {@code onFinished}, which must not block, after each run. */
     public HookDispatcher(
             ClusterId cluster,
             HookClientFactory clients,

@@ -6,15 +6,9 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * The result of a hook run.
- *
- * @param attempts the number of attempts
- * @param detail a description of the last response
- */
+/** The result of a hook run. The detail describes the last response. */
 public record HookResult(HookRun run, boolean succeeded, int attempts, Duration duration, String detail) {
 
-    /** Returns the type of the journal event. */
     public EventType eventType() {
         return succeeded ? EventType.HOOK_CALLED : EventType.HOOK_FAILED;
     }

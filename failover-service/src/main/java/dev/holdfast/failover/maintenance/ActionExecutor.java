@@ -41,43 +41,26 @@ public final class ActionExecutor {
 
     private static final Logger log = LoggerFactory.getLogger(ActionExecutor.class);
 
-    private final AdminStateClient adminStates;
-    private final NodeProbeClient probes;
-    private final Supplier<Map<String, GatewayNodesApi>> gateways;
-    private final RestartHookClient restartHooks;
-    private final PrimaryRequests primaries;
+    private final Clients clients;
     private final OperationTimings timings;
     private final Executor executor;
     private final LongSupplier nanoClock;
     private final MeterRegistry meters;
 
-    /**
-     * Creates the action executor.
-     *
-     * @param executor runs each call
-     */
     public ActionExecutor(
             Clients clients,
             OperationTimings timings,
             Executor executor,
             LongSupplier nanoClock,
             MeterRegistry meters) {
-        this.adminStates = clients.adminStates();
-        this.probes = clients.probes();
-        this.gateways = clients.gateways();
-        this.restartHooks = clients.restartHooks();
-        this.primaries = clients.primaries();
+        this.clients = clients;
         this.timings = timings;
         this.executor = executor;
         this.nanoClock = nanoClock;
         this.meters = meters;
     }
 
-    /**
-     * The clients used by actions.
-     *
-     * @param gateways supplies the current gateways by address
-     */
+    /** The clients used by actions. The supplier returns the current gateways by address. */
     public record Clients(
             AdminStateClient adminStates,
             NodeProbeClient probes,
@@ -92,70 +75,51 @@ public final class ActionExecutor {
     }
 
     List<String> gatewayAddresses() {
-        return gateways.get().keySet().stream().sorted().toList();
+        return clients.gateways().get().keySet().stream().sorted().toList();
     }
 
-    /**
-     * Starts the action, unless it is in flight or ran too recently.
-     *
-     * @param now the time by the store's clock
-     */
+    /** Starts the action, unless it is in flight or ran too recently. The time is by the store's clock. */
     void start(Action action, OperationTracker tracker, Instant now) {
+        String key = action.getClass().getSimpleName() + " " + action.node();
+        Duration retryDelay = timings.retryDelay();
         switch (action) {
             case Action.SetAdminState command ->
-                submit(
-                        tracker,
-                        actionKey(command),
-                        timings.retryDelay(),
-                        () -> setAdminState(command, tracker.startedBy()));
+                submit(tracker, key, retryDelay, () -> setAdminState(command, tracker.startedBy()));
             case Action.QueryGateways query ->
-                gateways.get()
+                clients.gateways()
+                        .get()
                         .forEach((address, gateway) -> submit(
                                 tracker,
-                                actionKey(query) + " " + address,
+                                key + " " + address,
                                 timings.tickInterval(),
                                 () -> request(query.node(), address, gateway)));
             case Action.CallRestartHook command -> {
                 if (!(tracker.observations().restarts().get(command.node()) instanceof RestartResult.Completed)) {
-                    submit(tracker, actionKey(command), timings.retryDelay(), () -> callRestartHook(command, tracker));
+                    submit(tracker, key, retryDelay, () -> callRestartHook(command, tracker));
                 }
             }
-            case Action.SwitchOver command ->
-                submit(
-                        tracker,
-                        actionKey(command),
-                        timings.retryDelay(),
-                        () -> request(
-                                command.node(),
-                                command.cluster(),
-                                new OperatorRequest.Switchover(
-                                        command.epoch(),
-                                        tracker.startedBy(),
-                                        Optional.empty(),
-                                        command.reason(),
-                                        Optional.of(tracker.operation().toString()))));
-            case Action.RestartServer command ->
-                submit(
-                        tracker,
-                        actionKey(command),
-                        timings.retryDelay(),
-                        () -> request(
-                                command.node(),
-                                command.cluster(),
-                                new OperatorRequest.Restart(
-                                        command.epoch(),
-                                        tracker.startedBy(),
-                                        command.node(),
-                                        command.id(),
-                                        command.timeout(),
-                                        command.force(),
-                                        command.reason())));
-            case Action.CheckNode check -> submit(tracker, actionKey(check), check.interval(), () -> check(check, now));
+            case Action.SwitchOver command -> {
+                OperatorRequest request = new OperatorRequest.Switchover(
+                        command.epoch(),
+                        tracker.startedBy(),
+                        Optional.empty(),
+                        command.reason(),
+                        Optional.of(tracker.operation().toString()));
+                submit(tracker, key, retryDelay, () -> request(command.node(), command.cluster(), request));
+            }
+            case Action.RestartServer command -> {
+                OperatorRequest request = new OperatorRequest.Restart(
+                        command.epoch(),
+                        tracker.startedBy(),
+                        command.node(),
+                        command.id(),
+                        command.timeout(),
+                        command.force(),
+                        command.reason());
+                submit(tracker, key, retryDelay, () -> request(command.node(), command.cluster(), request));
+            }
+            case Action.CheckNode check -> submit(tracker, key, check.interval(), () -> check(check, now));
         }
-    }
-
-    private static String actionKey(Action action) {
-        return action.getClass().getSimpleName() + " " + action.node();
     }
 
     /** Performs an action and returns its result as an update of the observations. */
@@ -181,7 +145,7 @@ public final class ActionExecutor {
 
     private UnaryOperator<OperationObservations> setAdminState(Action.SetAdminState command, String onBehalfOf) {
         try {
-            NodeView updated = adminStates.setAdminState(command, onBehalfOf);
+            NodeView updated = clients.adminStates().setAdminState(command, onBehalfOf);
             log.info("set {} to {}: {}", command.node(), updated.adminState(), command.reason());
             return observations -> observations.withoutFailedCommand(command.node());
         } catch (RestClientException e) {
@@ -192,15 +156,15 @@ public final class ActionExecutor {
     }
 
     private UnaryOperator<OperationObservations> request(NodeId node, ClusterId cluster, OperatorRequest request) {
-        Optional<String> failure;
         try {
-            failure = primaries.submit(cluster, request).map(Rejection::toString);
+            Optional<String> failure =
+                    clients.primaries().submit(cluster, request).map(Rejection::toString);
+            return failure.isPresent()
+                    ? observations -> observations.withFailedCommand(node, failure.get())
+                    : observations -> observations.withoutFailedCommand(node);
         } catch (ProblemException | StoreException e) {
-            failure = Optional.of(String.valueOf(e.getMessage()));
+            return observations -> observations.withFailedCommand(node, String.valueOf(e.getMessage()));
         }
-        return failure.<UnaryOperator<OperationObservations>>map(
-                        message -> observations -> observations.withFailedCommand(node, message))
-                .orElse(observations -> observations.withoutFailedCommand(node));
     }
 
     private static UnaryOperator<OperationObservations> request(NodeId node, String address, GatewayNodesApi gateway) {
@@ -216,7 +180,7 @@ public final class ActionExecutor {
 
     private UnaryOperator<OperationObservations> callRestartHook(
             Action.CallRestartHook command, OperationTracker tracker) {
-        RestartResult result = restartHooks.call(tracker.operation(), command);
+        RestartResult result = clients.restartHooks().call(tracker.operation(), command);
         if (result instanceof RestartResult.Rejected || result instanceof RestartResult.Unknown) {
             Counter.builder("holdfast.operations.restart.hook.failures")
                     .description(
@@ -231,7 +195,7 @@ public final class ActionExecutor {
     private UnaryOperator<OperationObservations> check(Action.CheckNode command, Instant requestedAt) {
         NodeId node = command.node();
         try {
-            ProbeResult result = probes.check(command);
+            ProbeResult result = clients.probes().check(command);
             return result.outcome().isSuccess()
                     ? observations -> observations.withChecks(
                             node, observations.checksOf(node).withSuccess(requestedAt))

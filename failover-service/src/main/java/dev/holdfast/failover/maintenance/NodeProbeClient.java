@@ -16,11 +16,6 @@ public final class NodeProbeClient {
     private final Function<Duration, ServiceReplicas<NodeProbeApi>> healthService;
     private final ConcurrentMap<Duration, ServiceReplicas<NodeProbeApi>> byCheckTimeout = new ConcurrentHashMap<>();
 
-    /**
-     * Creates the client.
-     *
-     * @param healthService creates a health-service client for a given check timeout
-     */
     public NodeProbeClient(Function<Duration, ServiceReplicas<NodeProbeApi>> healthService) {
         this.healthService = healthService;
     }

@@ -73,6 +73,6 @@ public record OperationSettings(
     }
 
     OperationTimings timings() {
-        return new OperationTimings(tickInterval, leaseTimeToLive, retryDelay);
+        return new OperationTimings(tickInterval, retryDelay);
     }
 }

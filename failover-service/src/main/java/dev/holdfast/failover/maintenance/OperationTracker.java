@@ -5,7 +5,7 @@ import dev.holdfast.failover.maintenance.decision.NodeOperationRules;
 import dev.holdfast.failover.maintenance.decision.OperationObservations;
 import dev.holdfast.failover.maintenance.decision.OperationSnapshot;
 import dev.holdfast.failover.maintenance.decision.OperationTimeouts;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.operation.OperationHandler;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
@@ -15,8 +15,10 @@ import dev.holdfast.platform.store.operation.OperationId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
@@ -25,8 +27,8 @@ final class OperationTracker implements OperationHandler<Action> {
 
     private final OperationId operation;
     private final String startedBy;
-    private final Map<Object, Long> notBefore = new HashMap<>();
-    private final Map<Object, Boolean> inFlight = new HashMap<>();
+    private final Map<String, Long> notBefore = new HashMap<>();
+    private final Set<String> inFlight = new HashSet<>();
     private final AtomicReference<OperationObservations> observations =
             new AtomicReference<>(OperationObservations.NONE);
     private final ActionExecutor actions;
@@ -41,7 +43,7 @@ final class OperationTracker implements OperationHandler<Action> {
 
     @Override
     public OperationRules<Action> observe(StateView view, StepGraph graph) {
-        Optional<ClusterState.ClusterSnapshot> cluster =
+        Optional<ClusterSnapshot> cluster =
                 graph.operation().subject().cluster().flatMap(view::clusterSnapshot);
         return new NodeOperationRules(
                 new OperationSnapshot(cluster, actions.gatewayAddresses(), observations(), timeouts), graph);
@@ -69,16 +71,16 @@ final class OperationTracker implements OperationHandler<Action> {
     }
 
     /** Marks the action as started and returns true, unless it is in flight or its minimum interval has not elapsed. */
-    synchronized boolean tryStart(Object action, long now, Duration minInterval) {
-        if (inFlight.containsKey(action) || now - notBefore.getOrDefault(action, now) < 0) {
+    synchronized boolean tryStart(String action, long now, Duration minInterval) {
+        if (inFlight.contains(action) || now - notBefore.getOrDefault(action, now) < 0) {
             return false;
         }
-        inFlight.put(action, true);
+        inFlight.add(action);
         notBefore.put(action, now + minInterval.toNanos());
         return true;
     }
 
-    synchronized void markFinished(Object action) {
+    synchronized void markFinished(String action) {
         inFlight.remove(action);
     }
 }

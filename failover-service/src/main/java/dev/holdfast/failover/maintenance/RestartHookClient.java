@@ -31,11 +31,6 @@ public final class RestartHookClient {
 
     private final Function<Duration, RestClient> clients;
 
-    /**
-     * Creates the client.
-     *
-     * @param clients creates an HTTP client with a given timeout, which includes reading the body
-     */
     public RestartHookClient(Function<Duration, RestClient> clients) {
         this.clients = clients;
     }
@@ -81,9 +76,9 @@ public final class RestartHookClient {
             }
             return status >= 400
                     ? new RestartResult.Rejected(CallFailures.describe(status, HookRequest.readBodyPrefix(body)))
-                    : new RestartResult.Rejected(
-                            "unexpected status " + status + "; expected 200 or 204 (old process exited) or 202"
-                                    + " (in progress); redirects are not followed");
+                    : new RestartResult.Rejected("unexpected status " + status
+                            + "; expected 200 or 204 (old process exited) or 202"
+                            + " (in progress); redirects are not followed");
         }
     }
 }

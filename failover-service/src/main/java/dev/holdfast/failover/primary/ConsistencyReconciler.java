@@ -28,8 +28,6 @@ import java.util.Set;
  */
 final class ConsistencyReconciler implements AutoCloseable {
 
-    private static final JournalFilter ALL = JournalFilter.ALL;
-
     /** An epoch normally has one event of each type, and a few more if its primary failed and recovered. */
     private static final int MAX_EVENTS = 20;
 
@@ -108,8 +106,7 @@ final class ConsistencyReconciler implements AutoCloseable {
     private static boolean isCheckDue(StateView view, ClusterId cluster, long epoch) {
         Set<EventType> types = Set.of(
                 EventType.FAILOVER_RECOVERING, EventType.CONSISTENCY_CHECKED, EventType.CONSISTENCY_CHECK_FAILED);
-        JournalFilter filter = new JournalFilter(
-                types, ALL.region(), Optional.of(cluster), ALL.node(), ALL.actor(), ALL.from(), ALL.to());
+        JournalFilter filter = JournalFilter.of(types, Optional.of(cluster));
         List<EventType> epochEvents = view.journal(filter, Optional.empty(), MAX_EVENTS).stream()
                 .filter(event -> Long.toString(epoch)
                         .equals(String.valueOf(event.entry().evidence().get("epoch"))))
@@ -135,11 +132,7 @@ final class ConsistencyReconciler implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Returns the check results, or empty while they are pending.
-     *
-     * @param doneWaiting whether to stop waiting for a standby
-     */
+    /** Returns the check results, or empty while they are pending. Waits for a standby until {@code doneWaiting}. */
     private Optional<List<ConsistencyCheckResult>> checkResults(
             ClusterPrimary stored, PrimaryDecisionInput input, List<MemberState> members, boolean doneWaiting) {
         FailoverPolicy.Verification declared = input.policy().verification();

@@ -17,11 +17,12 @@ import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationState;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -38,20 +39,21 @@ import java.util.Optional;
  * @param consistencyChecked whether the consistency check of this epoch is done or not required
  * @param operation the operation running on the cluster; empty if there is none, or if not needed
  */
+@RecordBuilder
 public record PrimaryDecisionInput(
         Instant now,
-        ClusterState.ClusterSnapshot cluster,
+        ClusterSnapshot cluster,
         Map<NodeId, AgentReport> reports,
         Optional<WriteVerification> verification,
         Optional<ClusterPrimary.Pause> globalPause,
         Optional<OperatorRequest> request,
         Optional<Instant> failingSince,
         boolean consistencyChecked,
-        Optional<FailoverSnapshot.ActiveOperation> operation) {
+        Optional<FailoverSnapshot.ActiveOperation> operation)
+        implements PrimaryDecisionInputBuilder.With {
 
     /** Builds the input from the store and the given reports. */
-    public static PrimaryDecisionInput of(
-            StateView view, ClusterState.ClusterSnapshot cluster, Map<NodeId, AgentReport> reports) {
+    public static PrimaryDecisionInput of(StateView view, ClusterSnapshot cluster, Map<NodeId, AgentReport> reports) {
         return new PrimaryDecisionInput(
                 view.now(),
                 cluster,
@@ -73,28 +75,18 @@ public record PrimaryDecisionInput(
     }
 
     PrimaryDecisionInput withVerification(Optional<WriteVerification> newest, boolean checked) {
-        return new PrimaryDecisionInput(
-                now, cluster, reports, newest, globalPause, request, failingSince, checked, operation);
+        return withVerification(newest).withConsistencyChecked(checked);
     }
 
     public PrimaryDecisionInput withRequest(OperatorRequest operatorRequest) {
-        return new PrimaryDecisionInput(
-                now,
-                cluster,
-                reports,
-                verification,
-                globalPause,
-                Optional.of(operatorRequest),
-                failingSince,
-                consistencyChecked,
-                operation);
+        return withRequest(Optional.of(operatorRequest));
     }
 
     /**
      * Counts back from the time of the verdict, because the observers' clocks may differ. An isolated observer may have
      * seen failures for hours, so the duration is capped at the maximum detection time.
      */
-    private static Optional<Instant> failingSince(StateView view, ClusterState.ClusterSnapshot cluster) {
+    private static Optional<Instant> failingSince(StateView view, ClusterSnapshot cluster) {
         Duration maxDetectionTime = cluster.cluster()
                 .settings()
                 .check()
@@ -103,8 +95,8 @@ public record PrimaryDecisionInput(
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         return cluster.primary()
-                .flatMap(requirePrimary ->
-                        cluster.healthOf(requirePrimary.record().primaryState().primary()))
+                .flatMap(stored ->
+                        cluster.healthOf(stored.record().primaryState().primary()))
                 .filter(health -> health.status() == HealthStatus.UNHEALTHY)
                 .map(health -> view.opinionsOn(health.node()).stream()
                         .map(NodeOpinion::failedFor)
@@ -157,19 +149,19 @@ public record PrimaryDecisionInput(
     }
 
     /** Returns the cluster's own pause, or else the global pause. */
-    Optional<ClusterPrimary.Pause> effectivePause(ClusterPrimary requirePrimary) {
-        return requirePrimary.paused().or(() -> globalPause);
+    Optional<ClusterPrimary.Pause> effectivePause(ClusterPrimary stored) {
+        return stored.paused().or(() -> globalPause);
     }
 
-    public FailoverSnapshot toSnapshot(ClusterPrimary requirePrimary) {
+    public FailoverSnapshot toSnapshot(ClusterPrimary stored) {
         return new FailoverSnapshot(
                 now,
                 policy(),
-                requirePrimary.record(),
+                stored.record(),
                 members(),
                 reports,
-                healthVerdict(requirePrimary.record().primaryState().primary()),
-                effectivePause(requirePrimary).isPresent(),
+                healthVerdict(stored.record().primaryState().primary()),
+                effectivePause(stored).isPresent(),
                 verification,
                 request,
                 parameters(),
@@ -178,7 +170,6 @@ public record PrimaryDecisionInput(
                 operation);
     }
 
-    /** Returns the declared PostgreSQL parameters. */
     Map<String, String> parameters() {
         return cluster.cluster()
                 .settings()

@@ -14,6 +14,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.platform.store.StateChange;
 import java.util.HashMap;
@@ -35,38 +36,26 @@ public final class PrimaryJournal {
     /** Stores the decision's changes. The decision must have been made on {@code stored}. */
     public static ClusterPrimary store(
             StateChange change, ClusterPrimary stored, FailoverDecision decision, String actor) {
+        ClusterPrimary next = stored.with(decision.record());
         for (FailoverEvent event : decision.events()) {
-            record(change, stored.cluster(), decision.record(), event.type(), actor, event.message(), event.evidence());
+            record(change, next, event.type(), actor, event.message(), event.evidence());
         }
         if (decision.events().isEmpty()) {
-            record(
-                    change,
-                    stored.cluster(),
-                    decision.record(),
-                    EventType.REPLICATION_CHANGED,
-                    actor,
-                    "Updated the primary state",
-                    Map.of());
+            record(change, next, EventType.REPLICATION_CHANGED, actor, "Updated the primary state", Map.of());
         }
         List<FailoverHook> hooks = change.cluster(stored.cluster())
                 .flatMap(cluster -> cluster.settings().failoverPolicy())
                 .map(FailoverPolicy::hooks)
                 .orElse(List.of());
-        return change.put(stored.with(decision.record()).withHooks(HookPlanner.planRunsAfter(stored, hooks, decision)));
+        return change.put(next.withHooks(HookPlanner.planRunsAfter(stored, hooks, decision)));
     }
 
-    /**
-     * Stores the result of a hook call.
-     *
-     * @param abortsSwitchover whether the result aborts the switchover
-     */
     static ClusterPrimary recordHookResult(
             StateChange change, ClusterPrimary stored, HookResult result, boolean abortsSwitchover) {
         HookRun run = result.run();
         record(
                 change,
-                stored.cluster(),
-                stored.record(),
+                stored,
                 result.eventType(),
                 SERVICE_ACTOR,
                 result.message() + (abortsSwitchover ? "; aborting the switchover" : ""),
@@ -76,12 +65,10 @@ public final class PrimaryJournal {
                 stored.withHooks(abortsSwitchover ? hooks.rejected(run, result.detail()) : hooks.without(run)));
     }
 
-    /** Journals the consistency findings after a failover. */
     static void recordConsistencyFindings(StateChange change, ClusterPrimary stored, ConsistencyFindings findings) {
         record(
                 change,
-                stored.cluster(),
-                stored.record(),
+                stored,
                 findings.needsAttention() ? EventType.CONSISTENCY_CHECK_FAILED : EventType.CONSISTENCY_CHECKED,
                 SERVICE_ACTOR,
                 findings.describe(),
@@ -89,17 +76,17 @@ public final class PrimaryJournal {
     }
 
     /** Stores a decision, which must have changes. */
-    static ClusterPrimary store(StateChange change, PrimaryDecision primaryDecision) {
-        ClusterPrimary stored = primaryDecision.stored();
+    static ClusterPrimary store(StateChange change, PrimaryDecision decided) {
+        ClusterPrimary stored = decided.stored();
         Optional<ScheduledSwitchover> scheduled = stored.scheduled();
-        if (primaryDecision.startedSwitchover().isPresent()) {
+        if (decided.startedSwitchover().isPresent()) {
             return store(
                     change,
                     stored.withScheduled(Optional.empty()),
-                    primaryDecision.decision(),
-                    primaryDecision.startedSwitchover().get().by());
+                    decided.decision(),
+                    decided.startedSwitchover().get().by());
         }
-        if (primaryDecision.scheduleRejection().isPresent() && scheduled.isPresent()) {
+        if (decided.scheduleRejection().isPresent() && scheduled.isPresent()) {
             recordEvent(
                     change,
                     stored,
@@ -107,60 +94,47 @@ public final class PrimaryJournal {
                     SERVICE_ACTOR,
                     "Skipped the switchover that " + scheduled.get().by() + " scheduled for "
                             + scheduled.get().at() + ": "
-                            + primaryDecision.scheduleRejection().get());
+                            + decided.scheduleRejection().get());
             stored = stored.withScheduled(Optional.empty());
         }
-        return primaryDecision.decision().hasChanges()
-                ? store(change, stored, primaryDecision.decision(), SERVICE_ACTOR)
+        return decided.decision().hasChanges()
+                ? store(change, stored, decided.decision(), SERVICE_ACTOR)
                 : change.put(stored);
     }
 
     /** Journals that the request of {@code operator} was rejected, and why. */
     public static void recordRejection(
             StateChange change, ClusterPrimary stored, FailoverDecision decision, String operator) {
-        decision.events().stream()
-                .filter(event -> event.type() == EventType.FAILOVER_REJECTED)
-                .forEach(event -> record(
-                        change,
-                        stored.cluster(),
-                        stored.record(),
-                        event.type(),
-                        operator,
-                        event.message(),
-                        event.evidence()));
+        for (FailoverEvent event : decision.events()) {
+            if (event.type() == EventType.FAILOVER_REJECTED) {
+                record(change, stored, event.type(), operator, event.message(), event.evidence());
+            }
+        }
     }
 
     /** Journals an event on behalf of {@code operator}. */
     public static void recordEvent(
             StateChange change, ClusterPrimary stored, EventType type, String operator, String text) {
-        record(change, stored.cluster(), stored.record(), type, operator, text, Map.of());
+        record(change, stored, type, operator, text, Map.of());
     }
 
-    public static ClusterPrimary recordBootstrap(StateChange change, ClusterPrimary requirePrimary, String actor) {
-        PrimaryRecord record = requirePrimary.record();
-        record(
-                change,
-                requirePrimary.cluster(),
-                record,
-                EventType.CLUSTER_BOOTSTRAPPED,
-                actor,
-                "Bootstrapped the cluster with primary " + record.primaryState().primary()
-                        + (record.primaryState().desired().guaranteesNothing()
-                                ? ""
-                                : " and synchronous standbys "
-                                        + record.primaryState().desired()),
-                Map.of());
-        return change.put(requirePrimary);
+    public static ClusterPrimary recordBootstrap(StateChange change, ClusterPrimary stored, String actor) {
+        PrimaryState state = stored.record().primaryState();
+        String standbys = state.desired().guaranteesNothing() ? "" : " and synchronous standbys " + state.desired();
+        String text = "Bootstrapped the cluster with primary " + state.primary() + standbys;
+        recordEvent(change, stored, EventType.CLUSTER_BOOTSTRAPPED, actor, text);
+        return change.put(stored);
     }
 
-    static void record(
+    private static void record(
             StateChange change,
-            ClusterId cluster,
-            PrimaryRecord record,
+            ClusterPrimary stored,
             EventType type,
             String actor,
             String text,
             Map<String, ?> evidence) {
+        ClusterId cluster = stored.cluster();
+        PrimaryRecord record = stored.record();
         Map<String, Object> details = new HashMap<>(evidence);
         details.put("epoch", record.fencingToken().epoch());
         details.put("phase", record.phase().name());

@@ -11,6 +11,7 @@ import dev.holdfast.failover.webhook.WebhookDriver;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -81,7 +82,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     @Override
     public Set<ClusterId> keys() {
         return replica.state().clusters().values().stream()
-                .map(ClusterState.ClusterSnapshot::cluster)
+                .map(ClusterSnapshot::cluster)
                 .filter(cluster -> cluster.settings().failoverPolicy().isPresent())
                 .map(Cluster::id)
                 .collect(Collectors.toSet());
@@ -96,7 +97,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     @Override
     public boolean canRebalance(ClusterId cluster) {
         return Optional.ofNullable(replica.state().clusters().get(cluster))
-                .flatMap(ClusterState.ClusterSnapshot::primary)
+                .flatMap(ClusterSnapshot::primary)
                 .filter(primary -> primary.record().phase() == FailoverPhase.STEADY)
                 .isPresent();
     }
@@ -104,7 +105,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     @Override
     public Duration reconcile(ClusterId id, ReconcileContext context) {
         ClusterState state = replica.state();
-        ClusterState.ClusterSnapshot snapshot = state.clusters().get(id);
+        ClusterSnapshot snapshot = state.clusters().get(id);
         if (snapshot == null || snapshot.cluster().settings().failoverPolicy().isEmpty()) {
             release(id);
             return timings.tickInterval();

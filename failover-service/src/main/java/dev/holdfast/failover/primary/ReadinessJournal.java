@@ -75,15 +75,7 @@ final class ReadinessJournal {
     }
 
     private String lastJournaledConditions(StateView view) {
-        JournalFilter all = JournalFilter.ALL;
-        JournalFilter filter = new JournalFilter(
-                Set.of(EventType.READINESS_CHANGED),
-                all.region(),
-                Optional.of(cluster),
-                all.node(),
-                all.actor(),
-                all.from(),
-                all.to());
+        JournalFilter filter = JournalFilter.of(Set.of(EventType.READINESS_CHANGED), Optional.of(cluster));
         return view.journal(filter, Optional.empty(), 1).stream()
                 .map(event -> String.valueOf(event.entry().evidence().get(CONDITIONS)))
                 .findFirst()

@@ -112,7 +112,7 @@ public sealed interface BootstrapDecision {
                         : new Wait("the timeline on which " + stopped.node()
                                 + " stopped is unknown; delete the cluster and declare it again to start the node");
             }
-            case Create ignored -> new Wait("no node has a database");
+            case Create _ -> new Wait("no node has a database");
             case Adopt adopt -> adopt;
             case Wait waiting -> waiting;
         };
@@ -187,8 +187,8 @@ public sealed interface BootstrapDecision {
         return switch (this) {
             case Create create -> Optional.of(new NodeCommand.Create(create.node(), create.fencingToken()));
             case Start start -> Optional.of(new NodeCommand.Resume(start.node(), start.fencingToken()));
-            case Adopt ignored -> Optional.empty();
-            case Wait ignored -> Optional.empty();
+            case Adopt _ -> Optional.empty();
+            case Wait _ -> Optional.empty();
         };
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * the target LSN.
  * </ul>
  */
-record CandidateSelector(FailoverConditions failoverConditions) {
+record CandidateSelector(FailoverConditions conditions) {
 
     /**
      * The bytes of WAL that a switchover candidate may lack before the primary stops. PostgreSQL replays this much in
@@ -46,7 +46,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
      */
     Optional<NodeId> forcedCandidate() {
         return bestCandidate(contenderPositions().keySet().stream()
-                .filter(failoverConditions::isEligible)
+                .filter(conditions::isEligible)
                 .filter(node -> primaryStateFor(node).isOnHistory(walPosition(node)))
                 .toList());
     }
@@ -54,8 +54,8 @@ record CandidateSelector(FailoverConditions failoverConditions) {
     /** Returns the primary state whose timeline history leads to the candidate. */
     PrimaryState primaryStateFor(NodeId candidate) {
         AgentReport.WalEnd wal =
-                failoverConditions.latestReport(candidate).orElseThrow().wal();
-        return failoverConditions.primaryState().includingTimeline(wal.position(), wal.forkedAt());
+                conditions.latestReport(candidate).orElseThrow().wal();
+        return conditions.primaryState().includingTimeline(wal.position(), wal.forkedAt());
     }
 
     /** Returns why no candidate is proven safe yet. */
@@ -65,31 +65,31 @@ record CandidateSelector(FailoverConditions failoverConditions) {
             return lagRejection(eligible);
         }
         if (requiredLsn().isEmpty()) {
-            if (failoverConditions.reliesOnLease() && !failoverConditions.isOldPrimaryUnableToCommit()) {
+            if (conditions.reliesOnLease() && !conditions.isOldPrimaryUnableToCommit()) {
                 return rejection(
                         Rejection.Code.LEASE_NOT_EXPIRED,
-                        "the lease of " + failoverConditions.primary() + " may not have expired yet");
+                        "the lease of " + conditions.primary() + " may not have expired yet");
             }
-            if (failoverConditions.usesFenceHook()) {
+            if (conditions.usesFenceHook()) {
                 return rejection(
                         Rejection.Code.NOT_FENCED,
-                        "the fence hook for " + failoverConditions.primary() + " has not succeeded in this epoch");
+                        "the fence hook for " + conditions.primary() + " has not succeeded in this epoch");
             }
             return rejection(
                     Rejection.Code.TOO_FEW_STANDBYS,
-                    "with quorum " + failoverConditions.primaryState().guaranteed() + ", "
-                            + failoverConditions
+                    "with quorum " + conditions.primaryState().guaranteed() + ", "
+                            + conditions
                                     .rules()
                                     .requiredDetachCount(
-                                            failoverConditions.primaryState().guaranteed())
+                                            conditions.primaryState().guaranteed())
                             + " standbys must be detached (detached so far: "
-                            + failoverConditions.detachedPositions().keySet() + ")");
+                            + conditions.detachedPositions().keySet() + ")");
         }
-        if (failoverConditions.usesFenceHook()) {
+        if (conditions.usesFenceHook()) {
             return rejection(Rejection.Code.NO_CANDIDATE, "no eligible standby is HEALTHY");
         }
         boolean forked = contenderPositions().values().stream()
-                .anyMatch(position -> !failoverConditions.primaryState().isOnHistory(position));
+                .anyMatch(position -> !conditions.primaryState().isOnHistory(position));
         if (forked) {
             return rejection(
                     Rejection.Code.FORKED_TIMELINE,
@@ -98,7 +98,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
         return rejection(
                 Rejection.Code.CANDIDATE_BEHIND,
                 "no eligible standby has every acknowledged write: " + contenderPositions()
-                        + failoverConditions
+                        + conditions
                                 .currentCatchUp()
                                 .map(catchUp -> "; " + StandbyCatchUp.describe(catchUp))
                                 .orElse(""));
@@ -106,32 +106,31 @@ record CandidateSelector(FailoverConditions failoverConditions) {
 
     /** In async durability, returns why no reachable standby could be promoted after the primary is stopped. */
     Optional<Rejection> readyStandbysRejection() {
-        List<NodeId> accepted = failoverConditions.readyStandbys().stream()
-                .filter(failoverConditions::isEligible)
-                .filter(node -> failoverConditions.primaryState().isOnHistory(walPosition(node)))
+        List<NodeId> accepted = conditions.readyStandbys().stream()
+                .filter(conditions::isEligible)
+                .filter(node -> conditions.primaryState().isOnHistory(walPosition(node)))
                 .toList();
-        return failoverConditions.reliesOnLease() && accepted.isEmpty()
+        return conditions.reliesOnLease() && accepted.isEmpty()
                 ? rejection(
                         Rejection.Code.FORKED_TIMELINE,
-                        "no eligible standby is on the accepted timeline history: "
-                                + failoverConditions.readyStandbys())
+                        "no eligible standby is on the accepted timeline history: " + conditions.readyStandbys())
                 : lagRejection(accepted);
     }
 
     /** In async durability, returns a rejection if even the best of these candidates lags too far. */
     private Optional<Rejection> lagRejection(List<NodeId> candidates) {
         Optional<NodeId> best = bestCandidate(candidates);
-        if (!failoverConditions.reliesOnLease() || best.isEmpty()) {
+        if (!conditions.reliesOnLease() || best.isEmpty()) {
             return Optional.empty();
         }
         long lag = lagBytes(best.get()).orElse(0);
-        return lag <= failoverConditions.policy().maximumLagOnFailover()
+        return lag <= conditions.policy().maximumLagOnFailover()
                 ? Optional.empty()
                 : rejection(
                         Rejection.Code.LAG_ABOVE_MAXIMUM,
                         best.get() + " is " + lag
                                 + " bytes behind the last known LSN, which exceeds maximumLagOnFailover ("
-                                + failoverConditions.policy().maximumLagOnFailover() + ")");
+                                + conditions.policy().maximumLagOnFailover() + ")");
     }
 
     /**
@@ -139,10 +138,10 @@ record CandidateSelector(FailoverConditions failoverConditions) {
      * none has. A restarted agent of the primary knows no LSN until its server runs again.
      */
     OptionalLong lagBytes(NodeId node) {
-        Stream<NodeId> standbys = Stream.concat(
-                failoverConditions.detachedPositions().keySet().stream(), failoverConditions.readyStandbys().stream());
-        Optional<Lsn> known = Stream.concat(Stream.of(failoverConditions.primary()), standbys)
-                .flatMap(id -> failoverConditions.latestReport(id).stream())
+        Stream<NodeId> standbys =
+                Stream.concat(conditions.detachedPositions().keySet().stream(), conditions.readyStandbys().stream());
+        Optional<Lsn> known = Stream.concat(Stream.of(conditions.primary()), standbys)
+                .flatMap(id -> conditions.latestReport(id).stream())
                 .flatMap(report -> report.lastKnownLsn().stream())
                 .max(Comparator.naturalOrder());
         return known.isEmpty()
@@ -151,9 +150,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
     }
 
     private List<NodeId> eligibleUpToDateStandbys() {
-        return upToDateStandbys().stream()
-                .filter(failoverConditions::isEligible)
-                .toList();
+        return upToDateStandbys().stream().filter(conditions::isEligible).toList();
     }
 
     /** Returns the reachable standbys that provably have every acknowledged write, including ineligible ones. */
@@ -163,36 +160,34 @@ record CandidateSelector(FailoverConditions failoverConditions) {
                 .filter(entry -> required.filter(
                                 last -> !entry.getValue().flushed().isBefore(last))
                         .isPresent())
-                .filter(entry -> failoverConditions.freshReport(entry.getKey()).isPresent()
-                        && failoverConditions.primaryState().isOnHistory(entry.getValue()))
+                .filter(entry -> conditions.freshReport(entry.getKey()).isPresent()
+                        && conditions.primaryState().isOnHistory(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** Returns the lowest LSN that provably covers every acknowledged write; empty if no proof is available. */
     private Optional<Lsn> requiredLsn() {
-        Map<NodeId, WalPosition> detached = failoverConditions.detachedPositions();
+        Map<NodeId, WalPosition> detached = conditions.detachedPositions();
         Optional<Lsn> acknowledged = isQuorumDetached(detached) ? acknowledgedUpTo(detached) : Optional.empty();
-        Optional<Lsn> end = failoverConditions.primaryFinalPosition().map(WalPosition::flushed);
-        Optional<Lsn> proven = failoverConditions.currentCatchUp().map(ActiveFailover.CatchingUp::end);
+        Optional<Lsn> end = conditions.primaryFinalPosition().map(WalPosition::flushed);
+        Optional<Lsn> proven = conditions.currentCatchUp().map(ActiveFailover.CatchingUp::end);
         return Stream.of(acknowledged, end, proven).flatMap(Optional::stream).min(Comparator.naturalOrder());
     }
 
     private boolean isQuorumDetached(Map<NodeId, WalPosition> detached) {
-        if (failoverConditions.reliesOnLease()) {
+        if (conditions.reliesOnLease()) {
             // A switchover must be lossless, so the primary's final position is its only proof.
-            return failoverConditions.isOldPrimaryUnableToCommit()
-                    && !failoverConditions.isSwitchover()
+            return conditions.isOldPrimaryUnableToCommit()
+                    && !conditions.isSwitchover()
                     && !detached.isEmpty()
-                    && (detached.keySet().containsAll(failoverConditions.readyStandbys())
-                            || failoverConditions.isDetachWaitOver());
+                    && (detached.keySet().containsAll(conditions.readyStandbys()) || conditions.isDetachWaitOver());
         }
-        SyncQuorum guaranteed = failoverConditions.primaryState().guaranteed();
+        SyncQuorum guaranteed = conditions.primaryState().guaranteed();
         long counted = detached.keySet().stream()
                 .filter(guaranteed.standbys()::contains)
                 .count();
-        return !guaranteed.guaranteesNothing()
-                && counted >= failoverConditions.rules().requiredDetachCount(guaranteed);
+        return !guaranteed.guaranteesNothing() && counted >= conditions.rules().requiredDetachCount(guaranteed);
     }
 
     /**
@@ -202,13 +197,13 @@ record CandidateSelector(FailoverConditions failoverConditions) {
      * In async durability no standby is required, and the lag is limited separately.
      */
     private Optional<Lsn> acknowledgedUpTo(Map<NodeId, WalPosition> detached) {
-        if (failoverConditions.reliesOnLease()) {
+        if (conditions.reliesOnLease()) {
             return Optional.of(Lsn.ZERO);
         }
-        SyncQuorum guaranteed = failoverConditions.primaryState().guaranteed();
+        SyncQuorum guaranteed = conditions.primaryState().guaranteed();
         List<Lsn> ends = detached.entrySet().stream()
                 .filter(entry -> guaranteed.standbys().contains(entry.getKey()))
-                .map(entry -> failoverConditions.primaryState().lastCommonLsn(entry.getValue()))
+                .map(entry -> conditions.primaryState().lastCommonLsn(entry.getValue()))
                 .sorted(Comparator.reverseOrder())
                 .toList();
         int others = guaranteed.standbys().size() - ends.size();
@@ -222,32 +217,29 @@ record CandidateSelector(FailoverConditions failoverConditions) {
      * designated primary that was never promoted.
      */
     private Map<NodeId, WalPosition> contenderPositions() {
-        Map<NodeId, WalPosition> positions = new TreeMap<>(failoverConditions.detachedPositions());
-        if (failoverConditions.isSwitchover()
-                && failoverConditions.primaryFinalPosition().isPresent()) {
-            failoverConditions.readyStandbys().stream()
-                    .flatMap(node -> failoverConditions.latestReport(node).stream())
-                    .filter(failoverConditions::isPrepared)
+        Map<NodeId, WalPosition> positions = new TreeMap<>(conditions.detachedPositions());
+        if (conditions.isSwitchover() && conditions.primaryFinalPosition().isPresent()) {
+            conditions.readyStandbys().stream()
+                    .flatMap(node -> conditions.latestReport(node).stream())
+                    .filter(conditions::isPrepared)
                     .forEach(report -> positions.put(report.node(), report.position()));
         }
-        failoverConditions
-                .latestReport(failoverConditions.primary())
-                .filter(report ->
-                        !failoverConditions.primaryState().confirmed() && failoverConditions.isDetached(report))
-                .ifPresent(report -> positions.put(failoverConditions.primary(), report.position()));
+        conditions
+                .latestReport(conditions.primary())
+                .filter(report -> !conditions.primaryState().confirmed() && conditions.isDetached(report))
+                .ifPresent(report -> positions.put(conditions.primary(), report.position()));
         return positions;
     }
 
     WalPosition walPosition(NodeId node) {
-        return failoverConditions.latestReport(node).orElseThrow().position();
+        return conditions.latestReport(node).orElseThrow().position();
     }
 
     /** Returns the node with the newest timeline and the highest flush LSN. Ties are broken by preference. */
     Optional<NodeId> bestCandidate(List<NodeId> nodes) {
-        Optional<NodeId> lastFailed =
-                failoverConditions.record().activeFailover().flatMap(ActiveFailover::lastFailedCandidate);
+        Optional<NodeId> lastFailed = conditions.record().activeFailover().flatMap(ActiveFailover::lastFailedCandidate);
         return nodes.stream()
-                .flatMap(node -> failoverConditions.member(node).stream())
+                .flatMap(node -> conditions.member(node).stream())
                 .min(Comparator.comparingInt(
                                 (Member member) -> walPosition(member.id()).timeline())
                         .thenComparing(member -> walPosition(member.id()).flushed())
@@ -260,11 +252,11 @@ record CandidateSelector(FailoverConditions failoverConditions) {
 
     /** Orders by highest priority first, and then prefers the former primary's region. */
     private Comparator<Member> byPreference() {
-        Optional<RegionId> formerRegion = failoverConditions
+        Optional<RegionId> formerRegion = conditions
                 .record()
                 .activeFailover()
                 .map(ActiveFailover::formerPrimary)
-                .flatMap(failoverConditions::member)
+                .flatMap(conditions::member)
                 .map(Member::region);
         return Comparator.comparingInt(Member::priority)
                 .reversed()
@@ -278,13 +270,13 @@ record CandidateSelector(FailoverConditions failoverConditions) {
      * standbys come first, then those with little backlog, each in order of preference.
      */
     List<NodeId> switchoverCandidates() {
-        return failoverConditions.readyStandbys().stream()
-                .filter(failoverConditions::isEligible)
-                .filter(node -> failoverConditions
+        return conditions.readyStandbys().stream()
+                .filter(conditions::isEligible)
+                .filter(node -> conditions
                         .latestReport(node)
-                        .filter(failoverConditions::isDetached)
+                        .filter(conditions::isDetached)
                         .isEmpty())
-                .flatMap(node -> failoverConditions.member(node).stream())
+                .flatMap(node -> conditions.member(node).stream())
                 .sorted(Comparator.comparing((Member member) -> !isPrepared(member.id()))
                         .thenComparing(member -> isFarBehind(member.id()))
                         .thenComparing(byPreference()))
@@ -293,26 +285,18 @@ record CandidateSelector(FailoverConditions failoverConditions) {
     }
 
     private boolean isPrepared(NodeId node) {
-        return failoverConditions
-                .latestReport(node)
-                .filter(failoverConditions::isPrepared)
-                .isPresent();
+        return conditions.latestReport(node).filter(conditions::isPrepared).isPresent();
     }
 
-    /**
-     * Returns whether writes would be blocked for a long time while the node receives and replays the primary's WAL.
-     */
+    /** Returns whether writes would block for long while the node receives and replays the primary's WAL. */
     boolean isFarBehind(NodeId node) {
         return backlogBytes(node) > MAX_BACKLOG_BYTES;
     }
 
-    /**
-     * Returns the bytes of the primary's WAL that the node has yet to receive or replay, according to their reports.
-     */
+    /** Returns the reported bytes of the primary's WAL that the node has yet to receive or replay. */
     long backlogBytes(NodeId node) {
-        Optional<Lsn> end =
-                failoverConditions.latestReport(failoverConditions.primary()).flatMap(AgentReport::lastKnownLsn);
-        Optional<Lsn> applied = failoverConditions
+        Optional<Lsn> end = conditions.latestReport(conditions.primary()).flatMap(AgentReport::lastKnownLsn);
+        Optional<Lsn> applied = conditions
                 .latestReport(node)
                 .map(report -> report.wal()
                         .replayed()

@@ -34,34 +34,32 @@ final class DataLossTracker {
         return record.withPendingDataLossChecks(pending);
     }
 
-    /**
-     * Removes the checks that are now complete, adding an event for each, and those whose node has left the cluster.
-     */
+    /** Removes completed checks, adding an event for each, and those whose node has left the cluster. */
     static PrimaryRecord withoutCompletedChecks(
-            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+            FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
         List<PendingDataLossCheck> pending = new ArrayList<>(record.pendingDataLossChecks());
         pending.removeIf(check -> {
-            Optional<FailoverEvent> measured = measure(failoverConditions, check);
+            Optional<FailoverEvent> measured = measure(conditions, check);
             measured.ifPresent(events::add);
             return measured.isPresent()
-                    || failoverConditions.member(check.formerPrimary()).isEmpty();
+                    || conditions.member(check.formerPrimary()).isEmpty();
         });
         return pending.size() == record.pendingDataLossChecks().size()
                 ? record
                 : record.withPendingDataLossChecks(pending);
     }
 
-    private static Optional<FailoverEvent> measure(FailoverConditions failoverConditions, PendingDataLossCheck check) {
-        Optional<AgentReport> report = failoverConditions.freshReport(check.formerPrimary());
+    private static Optional<FailoverEvent> measure(FailoverConditions conditions, PendingDataLossCheck check) {
+        Optional<AgentReport> report = conditions.freshReport(check.formerPrimary());
         // Use the first tail, because WAL that was replaced later belongs to another primary's history.
         Optional<DivergedWal> wal = report.flatMap(status -> status.exposure().divergedWal().stream()
                 .filter(found -> found.epoch() >= check.epoch())
                 .findFirst());
         // The node may already be the primary again, which is possible only after it has rejoined.
-        boolean isPrimaryAgain = check.formerPrimary().equals(failoverConditions.primary())
-                && failoverConditions.primaryState().confirmed()
-                && failoverConditions.isPrimaryRunningInEpoch();
-        if (!failoverConditions.isFollowingPrimary(check.formerPrimary()) && !isPrimaryAgain) {
+        boolean isPrimaryAgain = check.formerPrimary().equals(conditions.primary())
+                && conditions.primaryState().confirmed()
+                && conditions.isPrimaryRunningInEpoch();
+        if (!conditions.isFollowingPrimary(check.formerPrimary()) && !isPrimaryAgain) {
             return Optional.empty();
         }
         boolean replaced = wal.isPresent()

@@ -22,19 +22,19 @@ import java.util.stream.Stream;
  * holds every acknowledged write. A risk outlasts its cause until the quorum has flushed the WAL written in the
  * meantime.
  */
-record DriftTracker(FailoverConditions failoverConditions) {
+record DriftTracker(FailoverConditions conditions) {
 
     /** Bounds the stored record. The journal has all of them. */
     private static final int MAX_RISKS = 10;
 
     /** Returns the next status, and adds an event for each change that an operator should know about. */
     DriftStatus nextDriftStatus(List<FailoverEvent> events) {
-        DriftStatus stored = failoverConditions.record().drift();
+        DriftStatus stored = conditions.record().drift();
         Map<NodeId, Instant> journaled = new HashMap<>();
         List<String> causes = new ArrayList<>();
-        for (Member member : failoverConditions.snapshot().members()) {
+        for (Member member : conditions.snapshot().members()) {
             NodeId node = member.id();
-            List<Drift> reported = failoverConditions
+            List<Drift> reported = conditions
                     .latestReport(node)
                     .map(report -> report.exposure().drift())
                     .orElse(List.of());
@@ -43,12 +43,12 @@ record DriftTracker(FailoverConditions failoverConditions) {
             added.forEach(drift -> events.add(driftDetectedEvent(node, drift)));
             (added.isEmpty() ? last : Optional.of(added.getLast().detectedAt()))
                     .ifPresent(at -> journaled.put(node, at));
-            if (node.equals(failoverConditions.primary())) {
+            if (node.equals(conditions.primary())) {
                 reported.stream()
                         .filter(drift -> drift.weakensDurability() && (drift.ongoing() || added.contains(drift)))
                         .forEach(drift -> causes.add(describe(node, drift)));
-            } else if (failoverConditions.primaryState().guaranteed().standbys().contains(node)
-                    && failoverConditions.isFollowingPrimary(node)) {
+            } else if (conditions.primaryState().guaranteed().standbys().contains(node)
+                    && conditions.isFollowingPrimary(node)) {
                 reported.stream()
                         .filter(drift -> drift.weakensDurability() && drift.ongoing())
                         .forEach(drift -> causes.add(describe(node, drift)));
@@ -69,16 +69,15 @@ record DriftTracker(FailoverConditions failoverConditions) {
 
     /** Returns the stored status, with a further risk if the detached standbys lack WAL that they had confirmed. */
     DriftStatus statusAtPromotion() {
-        DriftStatus stored = failoverConditions.record().drift();
-        return new RollbackCheck(failoverConditions)
+        DriftStatus stored = conditions.record().drift();
+        return new RollbackCheck(conditions)
                 .missingOnStandbys()
                 .map(cause -> withCauses(stored.journaled(), List.of(cause)))
                 .orElse(stored);
     }
 
     private DriftStatus withCauses(Map<NodeId, Instant> journaled, List<String> causes) {
-        List<String> risks = Stream.concat(
-                        failoverConditions.record().drift().durabilityRisks().stream(), causes.stream())
+        List<String> risks = Stream.concat(conditions.record().drift().durabilityRisks().stream(), causes.stream())
                 .distinct()
                 .limit(MAX_RISKS)
                 .toList();
@@ -87,8 +86,8 @@ record DriftTracker(FailoverConditions failoverConditions) {
 
     private DriftStatus afterCausesEnded(DriftStatus status, List<FailoverEvent> events) {
         // A primary reports its senders only while its synchronous settings are in effect.
-        Optional<AgentReport> primary = failoverConditions
-                .freshReportInEpoch(failoverConditions.primary())
+        Optional<AgentReport> primary = conditions
+                .freshReportInEpoch(conditions.primary())
                 .filter(report -> report.isPrimary() && report.sender().isPresent());
         if (status.durabilityRisks().isEmpty() || primary.isEmpty()) {
             return status;
@@ -110,10 +109,10 @@ record DriftTracker(FailoverConditions failoverConditions) {
 
     /** Uses the standbys' own reports, because the primary cannot tell a standby from another server with its name. */
     private boolean quorumHasFlushed(WalPosition end) {
-        SyncQuorum guaranteed = failoverConditions.primaryState().guaranteed();
+        SyncQuorum guaranteed = conditions.primaryState().guaranteed();
         return guaranteed.standbys().stream()
-                        .filter(failoverConditions::isFollowingPrimary)
-                        .flatMap(node -> failoverConditions.freshReport(node).stream())
+                        .filter(conditions::isFollowingPrimary)
+                        .flatMap(node -> conditions.freshReport(node).stream())
                         .map(AgentReport::position)
                         .filter(position -> position.timeline() == end.timeline()
                                 && !position.flushed().isBefore(end.flushed()))

@@ -115,10 +115,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return !snapshot.now().isBefore(record().since().plus(limit));
     }
 
-    /**
-     * Returns whether the agent reports the primary as down. A fenced primary was stopped by a command and is resumed
-     * instead.
-     */
+    /** Returns whether the agent reports the primary as down, unless it was fenced and is resumed instead. */
     boolean isPrimaryCrashed() {
         return freshReport(primary())
                 .filter(report -> report.isDown() && report.postgres() != Postgres.FENCED)
@@ -132,7 +129,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                         || isPrimaryStuck());
     }
 
-    /** Returns whether the primary's agent knows that it cannot commit: its restart takes too long, or its storage has stalled. */
+    /** Returns whether the primary's agent reports that its start takes too long or its storage has stalled. */
     boolean isPrimaryStuck() {
         return new PrimaryDowntime(this).exceedsStartTimeout()
                 || writesStalledFor(primary()).isPresent();
@@ -365,8 +362,9 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         if (isUnconfirmedPrimaryStarting() && !isPrimaryStuck()) {
             return rejection(
                     Rejection.Code.VERDICT_UNKNOWN,
-                    primary() + " was promoted without confirmation, and its server is "
-                            + "starting; a failover would interrupt that");
+                    primary()
+                            + " was promoted without confirmation, and its server is starting;"
+                            + " a failover would interrupt that");
         }
         if (primaryState().confirmed()
                 && snapshot.verdict() != HealthStatus.UNHEALTHY
@@ -554,9 +552,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .isPresent();
     }
 
-    /**
-     * In async durability, returns when the old primary's last lease has expired on any clock; empty if not yet known.
-     */
+    /** In async durability, returns when the old primary's last lease has expired on any clock, if known. */
     private Optional<Instant> leaseExpiry() {
         return primaryState()
                 .lease()
@@ -564,10 +560,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .map(until -> until.plus(policy().timing().leaseMargin()));
     }
 
-    /**
-     * Returns whether the fence timeout has elapsed. If the primary has a lease, the timeout starts when the lease
-     * expires.
-     */
+    /** Returns whether the fence timeout has elapsed. It starts when the primary's lease expires, if it has one. */
     boolean isFencingTimedOut() {
         Duration fence = policy().timing().fence();
         return reliesOnLease()

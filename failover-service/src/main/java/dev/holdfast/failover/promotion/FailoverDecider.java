@@ -48,7 +48,7 @@ public final class FailoverDecider {
 
     public FailoverDecision decide(FailoverSnapshot snapshot) {
         PrimaryRecord before = snapshot.record();
-        FailoverConditions failoverConditions = new FailoverConditions(snapshot, rules);
+        FailoverConditions conditions = new FailoverConditions(snapshot, rules);
         List<FailoverEvent> events = new ArrayList<>();
         List<FailoverTransition> transitions = new ArrayList<>();
         Optional<Rejection> rejected = snapshot.request()
@@ -57,51 +57,47 @@ public final class FailoverDecider {
         rejected.ifPresent(rejection ->
                 events.add(new FailoverEvent(EventType.FAILOVER_REJECTED, rejection.toString(), evidence(snapshot))));
         if (rejected.isPresent()) {
-            failoverConditions = failoverConditions.withoutRequest();
+            conditions = conditions.withoutRequest();
         }
-        if (failoverConditions.snapshot().request().orElse(null)
-                instanceof OperatorRequest.AcknowledgeFlapping acknowledged) {
+        if (conditions.snapshot().request().orElse(null) instanceof OperatorRequest.AcknowledgeFlapping acknowledged) {
             events.add(new FailoverEvent(
                     EventType.FAILOVERS_ACKNOWLEDGED,
                     acknowledged.operator() + " acknowledged the recent failovers",
                     evidence(snapshot)));
-            failoverConditions =
-                    failoverConditions.with(failoverConditions.record().withFailovers(List.of()));
+            conditions = conditions.with(conditions.record().withFailovers(List.of()));
         }
-        if (failoverConditions.snapshot().request().orElse(null) instanceof OperatorRequest.Degrade degrade
-                && new SyncQuorumPlanner(failoverConditions).lacksStandbys()) {
-            events.add(degradedEvent(failoverConditions, degrade.operator() + " requested it: " + degrade.reason()));
-            failoverConditions = failoverConditions
-                    .with(failoverConditions
-                            .record()
-                            .with(new SyncQuorumPlanner(failoverConditions).degradedPrimaryState()))
+        if (conditions.snapshot().request().orElse(null) instanceof OperatorRequest.Degrade degrade
+                && new SyncQuorumPlanner(conditions).lacksStandbys()) {
+            events.add(degradedEvent(conditions, degrade.operator() + " requested it: " + degrade.reason()));
+            conditions = conditions
+                    .with(conditions.record().with(new SyncQuorumPlanner(conditions).degradedPrimaryState()))
                     .withoutRequest();
         }
-        failoverConditions = NodeMaintenancePlanner.applyRequest(failoverConditions, events);
-        for (Optional<FailoverTransition> transition = nextTransition(failoverConditions);
+        conditions = NodeMaintenancePlanner.applyRequest(conditions, events);
+        for (Optional<FailoverTransition> transition = nextTransition(conditions);
                 transition.isPresent();
-                transition = nextTransition(failoverConditions)) {
-            FailoverConditions previous = failoverConditions;
-            failoverConditions = applyTransition(previous, transition.get());
+                transition = nextTransition(conditions)) {
+            FailoverConditions previous = conditions;
+            conditions = applyTransition(previous, transition.get());
             transitions.add(transition.get());
-            events.add(transitionEvent(previous, failoverConditions, transition.get()));
+            events.add(transitionEvent(previous, conditions, transition.get()));
             if (transitions.size() > MAX_TRANSITIONS) {
                 throw new IllegalStateException("The failover transitions form a cycle: " + transitions);
             }
         }
-        Optional<Rejection> blockedReason = blockedReason(failoverConditions);
-        failoverConditions = updateWithinPhase(failoverConditions, before, events);
-        if (!failoverConditions.record().equals(before)) {
-            FencingToken token = failoverConditions.record().fencingToken();
-            failoverConditions = failoverConditions.with(failoverConditions
+        Optional<Rejection> blockedReason = blockedReason(conditions);
+        conditions = updateWithinPhase(conditions, before, events);
+        if (!conditions.record().equals(before)) {
+            FencingToken token = conditions.record().fencingToken();
+            conditions = conditions.with(conditions
                     .record()
                     .withFencingToken(new FencingToken(
                             token.epoch(), before.fencingToken().step() + 1)));
         }
         return new FailoverDecision(
                 before,
-                failoverConditions.record(),
-                new NodeCommandPlanner(failoverConditions).planCommands(),
+                conditions.record(),
+                new NodeCommandPlanner(conditions).planCommands(),
                 events,
                 transitions,
                 blockedReason,
@@ -120,86 +116,80 @@ public final class FailoverDecider {
 
     /** Returns warnings for the caller of an accepted request. */
     public List<String> warnings(FailoverSnapshot snapshot) {
-        FailoverConditions failoverConditions = new FailoverConditions(snapshot, rules);
+        FailoverConditions conditions = new FailoverConditions(snapshot, rules);
         OperatorRequest request = snapshot.request().orElse(null);
         if (request instanceof OperatorRequest.Switchover || request instanceof OperatorRequest.Failover) {
-            return new ReadinessAssessment(failoverConditions)
+            return new ReadinessAssessment(conditions)
                     .lostSlotConditions(request.promotionTarget())
                     .map(FailoverReadiness.Condition::reason)
                     .toList();
         }
-        return request instanceof OperatorRequest.Degrade && !new SyncQuorumPlanner(failoverConditions).lacksStandbys()
+        return request instanceof OperatorRequest.Degrade && !new SyncQuorumPlanner(conditions).lacksStandbys()
                 ? List.of("Nothing was changed, because commits are not waiting for a standby")
                 : List.of();
     }
 
-    private static FailoverEvent degradedEvent(FailoverConditions failoverConditions, String cause) {
+    private static FailoverEvent degradedEvent(FailoverConditions conditions, String cause) {
         return new FailoverEvent(
                 EventType.DURABILITY_DEGRADED,
-                failoverConditions.primary()
-                        + " acknowledges commits without a standby until one has caught up, because " + cause,
-                evidence(failoverConditions.snapshot()));
+                conditions.primary() + " acknowledges commits without a standby until one has caught up, because "
+                        + cause,
+                evidence(conditions.snapshot()));
     }
 
-    private static Optional<FailoverTransition> nextTransition(FailoverConditions failoverConditions) {
+    private static Optional<FailoverTransition> nextTransition(FailoverConditions conditions) {
         return FailoverTransitions.TABLE.transitions().stream()
-                .filter(transition ->
-                        transition.from() == failoverConditions.record().phase())
-                .filter(transition -> transition.guard().isSatisfied(failoverConditions))
+                .filter(transition -> transition.from() == conditions.record().phase())
+                .filter(transition -> transition.guard().isSatisfied(conditions))
                 .findFirst();
     }
 
     /** Applies a transition, which consumes the operator request. */
-    private static FailoverConditions applyTransition(
-            FailoverConditions failoverConditions, FailoverTransition transition) {
+    private static FailoverConditions applyTransition(FailoverConditions conditions, FailoverTransition transition) {
         Optional<Rejection> reason = transition.to() == FailoverPhase.BLOCKED
-                ? Optional.of(blockingRejection(failoverConditions))
+                ? Optional.of(blockingRejection(conditions))
                 : Optional.empty();
         PrimaryRecord next = transition
                 .action()
-                .apply(failoverConditions)
-                .transitionTo(transition.to(), failoverConditions.snapshot().now(), reason);
-        return failoverConditions.with(next).withoutRequest();
+                .apply(conditions)
+                .transitionTo(transition.to(), conditions.snapshot().now(), reason);
+        return conditions.with(next).withoutRequest();
     }
 
-    private static Rejection blockingRejection(FailoverConditions failoverConditions) {
-        return failoverConditions.staleRecordRejection().orElseGet(() -> phaseRejection(failoverConditions));
+    private static Rejection blockingRejection(FailoverConditions conditions) {
+        return conditions.staleRecordRejection().orElseGet(() -> phaseRejection(conditions));
     }
 
-    private static Rejection phaseRejection(FailoverConditions failoverConditions) {
-        return switch (failoverConditions.record().phase()) {
+    private static Rejection phaseRejection(FailoverConditions conditions) {
+        return switch (conditions.record().phase()) {
             case VERIFYING ->
                 new Rejection(
                         Rejection.Code.VERIFICATION_FAILED,
-                        failoverConditions
+                        conditions
                                 .snapshot()
                                 .verification()
                                 .map(FailoverSnapshot.WriteVerification::detail)
-                                .orElse("the test write on " + failoverConditions.primary() + " did not succeed"));
-            case FENCING ->
-                new CandidateSelector(failoverConditions).rejection().orElseThrow();
+                                .orElse("the test write on " + conditions.primary() + " did not succeed"));
+            case FENCING -> new CandidateSelector(conditions).rejection().orElseThrow();
             case STEADY, SUSPECTED, PROMOTING, REPOINTING, RECOVERING, BLOCKED ->
-                failoverConditions.automaticFailoverRejection().orElseThrow();
+                conditions.automaticFailoverRejection().orElseThrow();
         };
     }
 
     /** Returns why the primary is not being replaced despite a problem. */
-    private static Optional<Rejection> blockedReason(FailoverConditions failoverConditions) {
-        return switch (failoverConditions.record().phase()) {
-            case FENCING -> new CandidateSelector(failoverConditions).rejection();
-            case BLOCKED -> failoverConditions.record().blocked();
-            case SUSPECTED -> failoverConditions.automaticFailoverRejection();
-            case REPOINTING -> blockedWritesRejection(failoverConditions);
+    private static Optional<Rejection> blockedReason(FailoverConditions conditions) {
+        return switch (conditions.record().phase()) {
+            case FENCING -> new CandidateSelector(conditions).rejection();
+            case BLOCKED -> conditions.record().blocked();
+            case SUSPECTED -> conditions.automaticFailoverRejection();
+            case REPOINTING -> blockedWritesRejection(conditions);
             case STEADY, PROMOTING, VERIFYING, RECOVERING -> Optional.empty();
         };
     }
 
-    /**
-     * In quorum durability, commits block while too few standbys follow. That is by design, but operators should be
-     * informed.
-     */
-    private static Optional<Rejection> blockedWritesRejection(FailoverConditions failoverConditions) {
-        return Optional.of(failoverConditions)
+    /** In quorum durability, commits block by design while too few standbys follow, but operators should know. */
+    private static Optional<Rejection> blockedWritesRejection(FailoverConditions conditions) {
+        return Optional.of(conditions)
                 .filter(current ->
                         current.hasPhaseLasted(current.policy().timing().promote()))
                 .map(current -> new Rejection(
@@ -211,90 +201,86 @@ public final class FailoverDecider {
 
     /** Applies the changes that need no transition: blocked reason, quorum settings, lease and finished maintenance. */
     private FailoverConditions updateWithinPhase(
-            FailoverConditions failoverConditions, PrimaryRecord before, List<FailoverEvent> events) {
-        PrimaryRecord record = failoverConditions.record();
+            FailoverConditions conditions, PrimaryRecord before, List<FailoverEvent> events) {
+        PrimaryRecord record = conditions.record();
         switch (record.phase()) {
             case BLOCKED -> {
-                Optional<Rejection> now = failoverConditions.automaticFailoverRejection();
+                Optional<Rejection> now = conditions.automaticFailoverRejection();
                 boolean reasonChanged = now.isPresent()
-                        && !failoverConditions.isBlockedByFailedVerification()
+                        && !conditions.isBlockedByFailedVerification()
                         && record.blocked()
                                 .map(Rejection::code)
                                 .filter(now.get().code()::equals)
                                 .isEmpty();
                 if (reasonChanged) {
                     events.add(new FailoverEvent(
-                            EventType.FAILOVER_BLOCKED, now.get().toString(), evidence(failoverConditions.snapshot())));
+                            EventType.FAILOVER_BLOCKED, now.get().toString(), evidence(conditions.snapshot())));
                     record = record.transitionTo(FailoverPhase.BLOCKED, record.since(), now);
                 }
             }
             case STEADY, REPOINTING, VERIFYING, RECOVERING -> {
-                PrimaryState settings = new SyncQuorumPlanner(failoverConditions).nextPrimaryState();
+                PrimaryState settings = new SyncQuorumPlanner(conditions).nextPrimaryState();
                 if (settings.desired().guaranteesNothing()
                         && !record.primaryState().desired().guaranteesNothing()
-                        && !failoverConditions.isDeclaredAsync()) {
-                    events.add(
-                            degradedEvent(failoverConditions, "no standby is connected and onStandbyLoss is DEGRADE"));
+                        && !conditions.isDeclaredAsync()) {
+                    events.add(degradedEvent(conditions, "no standby is connected and onStandbyLoss is DEGRADE"));
                 }
                 if (!settings.equals(record.primaryState())) {
                     events.add(new FailoverEvent(
                             EventType.REPLICATION_CHANGED,
                             "Changed the synchronous quorum: guaranteed " + settings.guaranteed() + ", desired "
                                     + settings.desired(),
-                            evidence(failoverConditions.snapshot())));
+                            evidence(conditions.snapshot())));
                 }
                 record = NodeMaintenancePlanner.completeRestarts(
-                        failoverConditions,
-                        withoutReinitializedNodes(failoverConditions, record.with(settings), events),
-                        events);
-                record = new ParameterRollout(failoverConditions.with(record)).advance(events);
+                        conditions, withoutReinitializedNodes(conditions, record.with(settings), events), events);
+                record = new ParameterRollout(conditions.with(record)).advance(events);
                 record = DataLossTracker.withoutCompletedChecks(
-                        failoverConditions, withUpdatedLease(failoverConditions, record, events), events);
+                        conditions, withUpdatedLease(conditions, record, events), events);
             }
             case FENCING -> {
                 record = NodeMaintenancePlanner.abortRestarts(
-                        failoverConditions, withLeaseExpiry(failoverConditions, before, events), events);
-                record = new StandbyCatchUp(failoverConditions.with(record)).advance(events);
+                        conditions, withLeaseExpiry(conditions, before, events), events);
+                record = new StandbyCatchUp(conditions.with(record)).advance(events);
             }
             case SUSPECTED -> {}
-            case PROMOTING -> record = NodeMaintenancePlanner.abortRestarts(failoverConditions, record, events);
+            case PROMOTING -> record = NodeMaintenancePlanner.abortRestarts(conditions, record, events);
         }
-        if (failoverConditions.staleRecordRejection().isEmpty()) {
-            record = record.with(new DriftTracker(failoverConditions.with(record)).nextDriftStatus(events));
+        if (conditions.staleRecordRejection().isEmpty()) {
+            record = record.with(new DriftTracker(conditions.with(record)).nextDriftStatus(events));
         }
-        return failoverConditions.with(withDownSince(failoverConditions, record, events));
+        return conditions.with(withDownSince(conditions, record, events));
     }
 
     /** Updates the primary's downtime, which is irrelevant while the primary is being replaced. */
     private static PrimaryRecord withDownSince(
-            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
-        Optional<Instant> since = new PrimaryDowntime(failoverConditions).downSince();
+            FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
+        Optional<Instant> since = new PrimaryDowntime(conditions).downSince();
         boolean isBeingReplaced = record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING;
         if (isBeingReplaced
                 || since.equals(record.primaryState().downSince())
-                || failoverConditions.staleRecordRejection().isPresent()) {
+                || conditions.staleRecordRejection().isPresent()) {
             return record;
         }
         events.add(
                 since.isPresent()
                         ? new FailoverEvent(
                                 EventType.PRIMARY_STOPPED,
-                                "PostgreSQL is not running on " + failoverConditions.primary()
-                                        + "; restarting it in place",
-                                evidence(failoverConditions.snapshot()))
+                                "PostgreSQL is not running on " + conditions.primary() + "; restarting it in place",
+                                evidence(conditions.snapshot()))
                         : new FailoverEvent(
                                 EventType.PRIMARY_RESTARTED,
-                                "PostgreSQL is running again on " + failoverConditions.primary(),
-                                evidence(failoverConditions.snapshot())));
+                                "PostgreSQL is running again on " + conditions.primary(),
+                                evidence(conditions.snapshot())));
         return record.with(record.primaryState().withDownSince(since));
     }
 
     private static PrimaryRecord withoutReinitializedNodes(
-            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+            FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
         Set<NodeId> pendingReinit = new HashSet<>(record.pendingReinit());
         pendingReinit.removeIf(node -> {
-            boolean cloned = failoverConditions.isFollowingPrimary(node)
-                    && failoverConditions
+            boolean cloned = conditions.isFollowingPrimary(node)
+                    && conditions
                             .freshReport(node)
                             .flatMap(report -> report.maintenance().clonedBy())
                             .filter(token -> NodeMaintenancePlanner.isCloneRecentEnough(record, node, token))
@@ -303,36 +289,32 @@ public final class FailoverDecider {
                 events.add(new FailoverEvent(
                         EventType.NODE_CLONED,
                         "Reinitialized " + node + " from the primary",
-                        evidence(failoverConditions.snapshot())));
+                        evidence(conditions.snapshot())));
             }
             return cloned;
         });
-        return NodeMaintenancePlanner.withoutFinishedClones(
-                failoverConditions, record.withPendingReinit(pendingReinit));
+        return NodeMaintenancePlanner.withoutFinishedClones(conditions, record.withPendingReinit(pendingReinit));
     }
 
     private static PrimaryRecord withUpdatedLease(
-            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
-        Optional<PrimaryState.Lease> lease = PrimaryLeasePolicy.requiredLease(failoverConditions.with(record));
+            FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
+        Optional<PrimaryState.Lease> lease = PrimaryLeasePolicy.requiredLease(conditions.with(record));
         if (!lease.equals(record.primaryState().lease())) {
             String message = lease.map(next -> record.primaryState().primary()
                             + (next.acquired() ? " accepts writes" : " will accept writes")
                             + " only under a lease of at most " + next.maxDuration())
                     .orElse(record.primaryState().primary() + " no longer needs a lease");
-            events.add(
-                    new FailoverEvent(EventType.REPLICATION_CHANGED, message, evidence(failoverConditions.snapshot())));
+            events.add(new FailoverEvent(EventType.REPLICATION_CHANGED, message, evidence(conditions.snapshot())));
         }
         return record.with(record.primaryState().withLease(lease));
     }
 
-    /**
-     * Records the latest lease expiry. Once a new epoch is found in the store, no lease of an older epoch is granted.
-     */
+    /** Records the latest lease expiry. Once a new epoch is stored, no lease of an older epoch is granted. */
     private static PrimaryRecord withLeaseExpiry(
-            FailoverConditions failoverConditions, PrimaryRecord before, List<FailoverEvent> events) {
-        PrimaryRecord record = failoverConditions.record();
+            FailoverConditions conditions, PrimaryRecord before, List<FailoverEvent> events) {
+        PrimaryRecord record = conditions.record();
         Optional<Instant> end = PrimaryLeasePolicy.latestExpiry(
-                before, record, failoverConditions.snapshot().now());
+                before, record, conditions.snapshot().now());
         if (end.isEmpty()) {
             return record;
         }
@@ -340,7 +322,7 @@ public final class FailoverDecider {
         events.add(new FailoverEvent(
                 EventType.REPLICATION_CHANGED,
                 "The last lease of " + record.primaryState().primary() + " expires no later than " + end.get(),
-                evidence(failoverConditions.snapshot())));
+                evidence(conditions.snapshot())));
         return record.with(record.primaryState()
                 .withLease(Optional.of(new PrimaryState.Lease(lease.maxDuration(), lease.acquired(), end))));
     }

@@ -50,10 +50,7 @@ public class FailoverSafetyRules {
         return !now.isBefore(end);
     }
 
-    /**
-     * Returns whether a node that may be on a different timeline with the same ID is excluded until it is
-     * reinitialized.
-     */
+    /** Returns whether a node that may be on another timeline with the same ID must be reinitialized. */
     protected boolean reinitializesAmbiguousTimelines() {
         return true;
     }

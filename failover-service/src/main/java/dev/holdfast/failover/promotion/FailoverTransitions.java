@@ -1,5 +1,39 @@
 package dev.holdfast.failover.promotion;
 
+import static dev.holdfast.failover.promotion.FailoverGuard.CANCEL_REQUESTED;
+import static dev.holdfast.failover.promotion.FailoverGuard.CANDIDATE_FORCED;
+import static dev.holdfast.failover.promotion.FailoverGuard.CANDIDATE_PROVEN;
+import static dev.holdfast.failover.promotion.FailoverGuard.FAILOVER_ALLOWED;
+import static dev.holdfast.failover.promotion.FailoverGuard.FAILOVER_REJECTED;
+import static dev.holdfast.failover.promotion.FailoverGuard.FAILOVER_REQUESTED;
+import static dev.holdfast.failover.promotion.FailoverGuard.FENCING_TIMED_OUT_CONFIRMED;
+import static dev.holdfast.failover.promotion.FailoverGuard.FENCING_TIMED_OUT_UNCONFIRMED;
+import static dev.holdfast.failover.promotion.FailoverGuard.FULLY_RECOVERED;
+import static dev.holdfast.failover.promotion.FailoverGuard.HEALTHY_AND_NO_ACTIVE_FAILOVER;
+import static dev.holdfast.failover.promotion.FailoverGuard.LEASED_PRIMARY_HEALTHY;
+import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_HEALTHY;
+import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_KEPT_SERVING;
+import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_LOST;
+import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_STOPPED_SERVING;
+import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_SUSPECT;
+import static dev.holdfast.failover.promotion.FailoverGuard.PROMOTED;
+import static dev.holdfast.failover.promotion.FailoverGuard.PROMOTED_LATE;
+import static dev.holdfast.failover.promotion.FailoverGuard.PROMOTION_TIMED_OUT;
+import static dev.holdfast.failover.promotion.FailoverGuard.QUORUM_FOLLOWING;
+import static dev.holdfast.failover.promotion.FailoverGuard.RECOVERY_TIMED_OUT;
+import static dev.holdfast.failover.promotion.FailoverGuard.STALE_RECORD;
+import static dev.holdfast.failover.promotion.FailoverGuard.SWITCHOVER_FAILED;
+import static dev.holdfast.failover.promotion.FailoverGuard.SWITCHOVER_REQUESTED;
+import static dev.holdfast.failover.promotion.FailoverGuard.VERIFICATION_TIMED_OUT;
+import static dev.holdfast.failover.promotion.FailoverGuard.VERIFIED;
+import static dev.holdfast.failover.promotion.TransitionAction.ABORT;
+import static dev.holdfast.failover.promotion.TransitionAction.CANCEL;
+import static dev.holdfast.failover.promotion.TransitionAction.CONFIRM;
+import static dev.holdfast.failover.promotion.TransitionAction.DESIGNATE;
+import static dev.holdfast.failover.promotion.TransitionAction.FINISH;
+import static dev.holdfast.failover.promotion.TransitionAction.NONE;
+import static dev.holdfast.failover.promotion.TransitionAction.RETRY;
+import static dev.holdfast.failover.promotion.TransitionAction.START;
 import static dev.holdfast.model.replication.FailoverPhase.BLOCKED;
 import static dev.holdfast.model.replication.FailoverPhase.FENCING;
 import static dev.holdfast.model.replication.FailoverPhase.PROMOTING;
@@ -29,181 +63,94 @@ final class FailoverTransitions {
             staleRecordTransition(RECOVERING),
             transition(
                     STEADY,
-                    FailoverGuard.SWITCHOVER_REQUESTED,
+                    SWITCHOVER_REQUESTED,
                     FENCING,
-                    TransitionAction.START,
+                    START,
                     "the primary is shut down; the switchover can be canceled until a node is promoted"),
+            transition(STEADY, FAILOVER_REQUESTED, FENCING, START, "an operator request overrides the observers"),
+            transition(STEADY, PRIMARY_SUSPECT, SUSPECTED, NONE, "the primary may have to be replaced"),
+            transition(SUSPECTED, FAILOVER_REQUESTED, FENCING, START, "an operator request overrides the observers"),
+            transition(SUSPECTED, HEALTHY_AND_NO_ACTIVE_FAILOVER, STEADY, NONE, "the suspicion was a false alarm"),
+            transition(SUSPECTED, PRIMARY_HEALTHY, REPOINTING, CONFIRM, "the unfinished failover continues"),
+            transition(SUSPECTED, FAILOVER_ALLOWED, FENCING, START, "commands of the new epoch supersede older ones"),
+            transition(SUSPECTED, FAILOVER_REJECTED, BLOCKED, NONE, "no failover starts without proof that it is safe"),
+            transition(BLOCKED, FAILOVER_REQUESTED, FENCING, START, "an operator request overrides the block"),
+            transition(BLOCKED, PRIMARY_KEPT_SERVING, STEADY, NONE, "the suspicion was a false alarm"),
+            transition(BLOCKED, PRIMARY_HEALTHY, REPOINTING, CONFIRM, "the primary has recovered"),
+            transition(BLOCKED, PRIMARY_STOPPED_SERVING, SUSPECTED, NONE, "the primary may have just failed"),
+            transition(BLOCKED, FAILOVER_ALLOWED, FENCING, START, "the blocking condition has cleared"),
             transition(
-                    STEADY,
-                    FailoverGuard.FAILOVER_REQUESTED,
                     FENCING,
-                    TransitionAction.START,
-                    "an operator request overrides the observers"),
-            transition(
-                    STEADY,
-                    FailoverGuard.PRIMARY_SUSPECT,
-                    SUSPECTED,
-                    TransitionAction.NONE,
-                    "the primary may have to be replaced"),
-            transition(
-                    SUSPECTED,
-                    FailoverGuard.FAILOVER_REQUESTED,
-                    FENCING,
-                    TransitionAction.START,
-                    "an operator request overrides the observers"),
-            transition(
-                    SUSPECTED,
-                    FailoverGuard.HEALTHY_AND_NO_ACTIVE_FAILOVER,
-                    STEADY,
-                    TransitionAction.NONE,
-                    "the suspicion was a false alarm"),
-            transition(
-                    SUSPECTED,
-                    FailoverGuard.PRIMARY_HEALTHY,
+                    CANCEL_REQUESTED,
                     REPOINTING,
-                    TransitionAction.CONFIRM,
-                    "the unfinished failover continues"),
-            transition(
-                    SUSPECTED,
-                    FailoverGuard.FAILOVER_ALLOWED,
-                    FENCING,
-                    TransitionAction.START,
-                    "commands of the new epoch supersede older ones"),
-            transition(
-                    SUSPECTED,
-                    FailoverGuard.FAILOVER_REJECTED,
-                    BLOCKED,
-                    TransitionAction.NONE,
-                    "no failover starts without proof that it is safe"),
-            transition(
-                    BLOCKED,
-                    FailoverGuard.FAILOVER_REQUESTED,
-                    FENCING,
-                    TransitionAction.START,
-                    "an operator request overrides the block"),
-            transition(
-                    BLOCKED,
-                    FailoverGuard.PRIMARY_KEPT_SERVING,
-                    STEADY,
-                    TransitionAction.NONE,
-                    "the suspicion was a false alarm"),
-            transition(
-                    BLOCKED,
-                    FailoverGuard.PRIMARY_HEALTHY,
-                    REPOINTING,
-                    TransitionAction.CONFIRM,
-                    "the primary has recovered"),
-            transition(
-                    BLOCKED,
-                    FailoverGuard.PRIMARY_STOPPED_SERVING,
-                    SUSPECTED,
-                    TransitionAction.NONE,
-                    "the primary may have just failed"),
-            transition(
-                    BLOCKED,
-                    FailoverGuard.FAILOVER_ALLOWED,
-                    FENCING,
-                    TransitionAction.START,
-                    "the blocking condition has cleared"),
-            transition(
-                    FENCING,
-                    FailoverGuard.CANCEL_REQUESTED,
-                    REPOINTING,
-                    TransitionAction.CANCEL,
+                    CANCEL,
                     "no node has been promoted, so only the fence has to be undone"),
+            transition(FENCING, PROMOTED_LATE, REPOINTING, CONFIRM, "the promotion succeeded after its timeout"),
             transition(
                     FENCING,
-                    FailoverGuard.PROMOTED_LATE,
+                    LEASED_PRIMARY_HEALTHY,
                     REPOINTING,
-                    TransitionAction.CONFIRM,
-                    "the promotion succeeded after its timeout"),
-            transition(
-                    FENCING,
-                    FailoverGuard.LEASED_PRIMARY_HEALTHY,
-                    REPOINTING,
-                    TransitionAction.ABORT,
+                    ABORT,
                     "nothing changes until the lease expires, and keeping the primary loses no data"),
             transition(
                     FENCING,
-                    FailoverGuard.CANDIDATE_PROVEN,
+                    CANDIDATE_PROVEN,
                     PROMOTING,
-                    TransitionAction.DESIGNATE,
+                    DESIGNATE,
                     "promotion loses no data or, in async durability, no more than the allowed lag"),
             transition(
                     FENCING,
-                    FailoverGuard.CANDIDATE_FORCED,
+                    CANDIDATE_FORCED,
                     PROMOTING,
-                    TransitionAction.DESIGNATE,
+                    DESIGNATE,
                     "the operator accepted data loss, and the reason is recorded"),
             transition(
                     FENCING,
-                    FailoverGuard.SWITCHOVER_FAILED,
+                    SWITCHOVER_FAILED,
                     REPOINTING,
-                    TransitionAction.CANCEL,
+                    CANCEL,
                     "a switchover must be lossless, and writes are blocked"),
             transition(
                     FENCING,
-                    FailoverGuard.FENCING_TIMED_OUT_CONFIRMED,
+                    FENCING_TIMED_OUT_CONFIRMED,
                     REPOINTING,
-                    TransitionAction.CANCEL,
+                    CANCEL,
                     "no node is promoted without proof, and the old primary can continue"),
             transition(
                     FENCING,
-                    FailoverGuard.FENCING_TIMED_OUT_UNCONFIRMED,
+                    FENCING_TIMED_OUT_UNCONFIRMED,
                     BLOCKED,
-                    TransitionAction.ABORT,
+                    ABORT,
                     "only unreachable nodes know which writes were acknowledged"),
-            transition(
-                    PROMOTING, FailoverGuard.PROMOTED, REPOINTING, TransitionAction.CONFIRM, "the epoch has a primary"),
+            transition(PROMOTING, PROMOTED, REPOINTING, CONFIRM, "the epoch has a primary"),
             transition(
                     PROMOTING,
-                    FailoverGuard.PROMOTION_TIMED_OUT,
+                    PROMOTION_TIMED_OUT,
                     FENCING,
-                    TransitionAction.RETRY,
+                    RETRY,
                     "the candidate hangs or has failed, so it is fenced like any other primary"),
-            transition(
-                    REPOINTING,
-                    FailoverGuard.PRIMARY_LOST,
-                    SUSPECTED,
-                    TransitionAction.NONE,
-                    "the primary may have failed again"),
-            transition(
-                    REPOINTING,
-                    FailoverGuard.QUORUM_FOLLOWING,
-                    VERIFYING,
-                    TransitionAction.NONE,
-                    "commits can be acknowledged"),
+            transition(REPOINTING, PRIMARY_LOST, SUSPECTED, NONE, "the primary may have failed again"),
+            transition(REPOINTING, QUORUM_FOLLOWING, VERIFYING, NONE, "commits can be acknowledged"),
+            transition(VERIFYING, PRIMARY_LOST, SUSPECTED, NONE, "the primary may have failed again"),
+            transition(VERIFYING, VERIFIED, RECOVERING, NONE, "the primary accepts writes"),
             transition(
                     VERIFYING,
-                    FailoverGuard.PRIMARY_LOST,
-                    SUSPECTED,
-                    TransitionAction.NONE,
-                    "the primary may have failed again"),
-            transition(
-                    VERIFYING, FailoverGuard.VERIFIED, RECOVERING, TransitionAction.NONE, "the primary accepts writes"),
-            transition(
-                    VERIFYING,
-                    FailoverGuard.VERIFICATION_TIMED_OUT,
+                    VERIFICATION_TIMED_OUT,
                     BLOCKED,
-                    TransitionAction.NONE,
+                    NONE,
                     "an operator should investigate; verification is retried"),
             transition(
                     RECOVERING,
-                    FailoverGuard.PRIMARY_LOST,
+                    PRIMARY_LOST,
                     SUSPECTED,
-                    TransitionAction.FINISH,
+                    FINISH,
                     "writes had resumed, so this failure starts a separate failover"),
+            transition(RECOVERING, FULLY_RECOVERED, STEADY, FINISH, "the cluster can survive another failure"),
             transition(
                     RECOVERING,
-                    FailoverGuard.FULLY_RECOVERED,
+                    RECOVERY_TIMED_OUT,
                     STEADY,
-                    TransitionAction.FINISH,
-                    "the cluster can survive another failure"),
-            transition(
-                    RECOVERING,
-                    FailoverGuard.RECOVERY_TIMED_OUT,
-                    STEADY,
-                    TransitionAction.FINISH,
+                    FINISH,
                     "service is restored, and recovery continues in the background")));
 
     private final List<FailoverTransition> transitions;
@@ -228,9 +175,9 @@ final class FailoverTransitions {
     private static FailoverTransition staleRecordTransition(FailoverPhase from) {
         return transition(
                 from,
-                FailoverGuard.STALE_RECORD,
+                STALE_RECORD,
                 BLOCKED,
-                TransitionAction.NONE,
+                NONE,
                 "the stored guarantees may no longer hold, so no action is based on them");
     }
 

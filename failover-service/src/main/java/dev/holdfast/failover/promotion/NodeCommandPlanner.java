@@ -3,6 +3,7 @@ package dev.holdfast.failover.promotion;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -17,25 +18,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Derives the commands to send to the nodes from a stored record. */
-record NodeCommandPlanner(FailoverConditions failoverConditions) {
+record NodeCommandPlanner(FailoverConditions conditions) {
 
     List<NodeCommand> planCommands() {
         List<NodeCommand> commands = new ArrayList<>();
-        if (failoverConditions.staleRecordRejection().isPresent()) {
+        if (conditions.staleRecordRejection().isPresent()) {
             return commands;
         }
-        switch (failoverConditions.record().phase()) {
+        switch (conditions.record().phase()) {
             case FENCING -> addFencingCommands(commands);
             case PROMOTING -> addPromotionCommands(commands);
             case VERIFYING -> {
                 addSteadyStateCommands(commands);
                 // The test write could block on the very settings that are being changed.
                 if (commands.stream().noneMatch(NodeCommand.Synchronize.class::isInstance)) {
-                    commands.add(new NodeCommand.Verify(failoverConditions.primary(), fencingToken()));
+                    commands.add(new NodeCommand.Verify(conditions.primary(), fencingToken()));
                 }
             }
             case STEADY, SUSPECTED, BLOCKED, REPOINTING, RECOVERING -> {
-                if (failoverConditions.primaryState().confirmed()) {
+                if (conditions.primaryState().confirmed()) {
                     addSteadyStateCommands(commands);
                 } else {
                     resumeUnconfirmedPrimary(commands);
@@ -46,46 +47,43 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
     }
 
     private FencingToken fencingToken() {
-        return failoverConditions.record().fencingToken();
+        return conditions.record().fencingToken();
     }
 
     private void addFencingCommands(List<NodeCommand> commands) {
-        if (failoverConditions.isSwitchover()) {
-            commands.addAll(new SwitchoverPreparation(failoverConditions).commands());
+        if (conditions.isSwitchover()) {
+            commands.addAll(new SwitchoverPreparation(conditions).commands());
             return;
         }
-        if (failoverConditions.usesFenceHook()) {
-            commands.add(new NodeCommand.Fence(
-                    failoverConditions.primary(), fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
+        if (conditions.usesFenceHook()) {
+            commands.add(new NodeCommand.Fence(conditions.primary(), fencingToken(), ShutdownMode.IMMEDIATE));
             return;
         }
-        boolean waitsForLease = failoverConditions.reliesOnLease() && !failoverConditions.isOldPrimaryUnableToCommit();
+        boolean waitsForLease = conditions.reliesOnLease() && !conditions.isOldPrimaryUnableToCommit();
         if (waitsForLease) {
             // Fencing a stopped primary prevents it from starting, so there is no need to wait for its lease.
-            failoverConditions
-                    .freshReport(failoverConditions.primary())
-                    .filter(report -> report.isDown() || failoverConditions.isPrimaryStuck())
-                    .ifPresent(report -> commands.add(
-                            new NodeCommand.Fence(report.node(), fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE)));
+            conditions
+                    .freshReport(conditions.primary())
+                    .filter(report -> report.isDown() || conditions.isPrimaryStuck())
+                    .ifPresent(report ->
+                            commands.add(new NodeCommand.Fence(report.node(), fencingToken(), ShutdownMode.IMMEDIATE)));
         }
         // Standbys keep streaming until the lease expires, because any WAL that they receive is not lost.
-        Set<NodeId> toDetach = new HashSet<>(waitsForLease ? Set.of() : failoverConditions.standbysToDetach());
-        if (!failoverConditions.primaryState().confirmed()) {
-            toDetach.add(failoverConditions.primary());
+        Set<NodeId> toDetach = new HashSet<>(waitsForLease ? Set.of() : conditions.standbysToDetach());
+        if (!conditions.primaryState().confirmed()) {
+            toDetach.add(conditions.primary());
         }
-        for (Member member : failoverConditions.snapshot().members()) {
+        for (Member member : conditions.snapshot().members()) {
             NodeId node = member.id();
-            boolean isStalePrimary = !node.equals(failoverConditions.primary())
-                    && failoverConditions
+            boolean isStalePrimary = !node.equals(conditions.primary())
+                    && conditions
                             .latestReport(node)
                             .filter(AgentReport::isPrimary)
                             .isPresent();
             if (isStalePrimary) {
-                commands.add(new NodeCommand.Fence(node, fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
+                commands.add(new NodeCommand.Fence(node, fencingToken(), ShutdownMode.IMMEDIATE));
             } else if (toDetach.contains(node)) {
-                new StandbyCatchUp(failoverConditions)
-                        .detachOrFollowCommand(node)
-                        .ifPresent(commands::add);
+                new StandbyCatchUp(conditions).detachOrFollowCommand(node).ifPresent(commands::add);
             }
         }
     }
@@ -96,35 +94,35 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
      * that it will create. Nodes of a webhook cluster are repointed only after the promotion.
      */
     private void addPromotionCommands(List<NodeCommand> commands) {
-        Optional<AgentReport> candidate = failoverConditions.freshReport(failoverConditions.primary());
+        Optional<AgentReport> candidate = conditions.freshReport(conditions.primary());
         candidate.ifPresent(report -> renewLeaseIfDue(commands, report));
-        if (failoverConditions.primaryState().lease().isEmpty()
+        if (conditions.primaryState().lease().isEmpty()
                 || candidate.filter(this::hasValidLease).isPresent()) {
             commands.add(new NodeCommand.Promote(
-                    failoverConditions.primary(),
+                    conditions.primary(),
                     fencingToken(),
-                    failoverConditions.primaryState().desired()));
+                    conditions.primaryState().desired()));
         }
-        for (NodeId node : failoverConditions.otherNodes()) {
-            boolean mayBePrimary = failoverConditions
+        for (NodeId node : conditions.otherNodes()) {
+            boolean mayBePrimary = conditions
                             .record()
                             .activeFailover()
                             .filter(failover -> failover.formerPrimary().equals(node))
                             .isPresent()
-                    || failoverConditions
+                    || conditions
                             .latestReport(node)
                             .filter(AgentReport::isPrimary)
                             .isPresent();
             if (mayBePrimary) {
-                if (!failoverConditions.isFenced(node)) {
-                    commands.add(new NodeCommand.Fence(node, fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
+                if (!conditions.isFenced(node)) {
+                    commands.add(new NodeCommand.Fence(node, fencingToken(), ShutdownMode.IMMEDIATE));
                 }
-            } else if (!failoverConditions.usesFenceHook()
-                    && failoverConditions.primaryState().opensNewTimeline()
-                    && failoverConditions.freshReport(node).isPresent()
-                    && !failoverConditions.isFollowingPrimary(node)
-                    && !failoverConditions.record().pendingReinit().contains(node)) {
-                commands.add(new NodeCommand.Follow(node, fencingToken(), failoverConditions.primary()));
+            } else if (!conditions.usesFenceHook()
+                    && conditions.primaryState().opensNewTimeline()
+                    && conditions.freshReport(node).isPresent()
+                    && !conditions.isFollowingPrimary(node)
+                    && !conditions.record().pendingReinit().contains(node)) {
+                commands.add(new NodeCommand.Follow(node, fencingToken(), conditions.primary()));
             }
         }
     }
@@ -134,11 +132,11 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
      * accept the current epoch. Its lease is renewed until it is found healthy.
      */
     private void resumeUnconfirmedPrimary(List<NodeCommand> commands) {
-        failoverConditions
-                .freshReport(failoverConditions.primary())
+        conditions
+                .freshReport(conditions.primary())
                 .filter(report -> report.role() == AgentReport.Role.PRIMARY)
                 .ifPresent(report -> {
-                    if (report.isDown() || !failoverConditions.isInCurrentEpoch(report)) {
+                    if (report.isDown() || !conditions.isInCurrentEpoch(report)) {
                         addResumeCommand(commands, report);
                     } else {
                         renewLeaseIfDue(commands, report);
@@ -147,22 +145,22 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
     }
 
     private void addResumeCommand(List<NodeCommand> commands, AgentReport report) {
-        if (report.isPrimary() && !failoverConditions.isInCurrentEpoch(report)) {
+        if (report.isPrimary() && !conditions.isInCurrentEpoch(report)) {
             // This comes first, because the agent may be about to stop the server for a command of the previous epoch.
             commands.add(new NodeCommand.Resume(report.node(), fencingToken()));
             return;
         }
         renewLeaseIfDue(commands, report);
-        RollbackCheck rollback = new RollbackCheck(failoverConditions);
-        if ((failoverConditions.primaryState().lease().isEmpty() || hasValidLease(report)) && !rollback.mustWait()) {
+        RollbackCheck rollback = new RollbackCheck(conditions);
+        if ((conditions.primaryState().lease().isEmpty() || hasValidLease(report)) && !rollback.mustWait()) {
             commands.add(new NodeCommand.Resume(report.node(), fencingToken(), rollback.minimumPosition()));
         }
     }
 
     /** Renews the lease after a quarter of its duration, so that several renewals can be lost. */
     private void renewLeaseIfDue(List<NodeCommand> commands, AgentReport report) {
-        failoverConditions.primaryState().lease().ifPresent(lease -> {
-            Duration declared = failoverConditions.policy().timing().lease();
+        conditions.primaryState().lease().ifPresent(lease -> {
+            Duration declared = conditions.policy().timing().lease();
             Duration granted = declared.compareTo(lease.maxDuration()) < 0 ? declared : lease.maxDuration();
             boolean due = report.exposure()
                     .leaseRemaining()
@@ -180,7 +178,7 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
     }
 
     private boolean hasValidLease(AgentReport report) {
-        return failoverConditions.isInCurrentEpoch(report)
+        return conditions.isInCurrentEpoch(report)
                 && report.exposure()
                         .leaseRemaining()
                         .filter(Duration::isPositive)
@@ -188,38 +186,38 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
     }
 
     private void addSteadyStateCommands(List<NodeCommand> commands) {
-        Optional<AgentReport> primary = failoverConditions.freshReport(failoverConditions.primary());
+        Optional<AgentReport> primary = conditions.freshReport(conditions.primary());
         primary.ifPresent(report -> addPrimaryCommands(commands, report));
-        new ParameterRollout(failoverConditions).nextCommand().ifPresent(commands::add);
-        for (NodeId node : failoverConditions.otherNodes()) {
-            if (failoverConditions.freshReport(node).isEmpty()) {
+        new ParameterRollout(conditions).nextCommand().ifPresent(commands::add);
+        for (NodeId node : conditions.otherNodes()) {
+            if (conditions.freshReport(node).isEmpty()) {
                 continue;
             }
             Optional<MaintenanceTasks.Restart> restart =
-                    failoverConditions.record().maintenanceTasks().pendingRestart(node);
-            if (failoverConditions.record().pendingReinit().contains(node)) {
-                if (NodeMaintenancePlanner.canReinitializeNow(failoverConditions, node)) {
+                    conditions.record().maintenanceTasks().pendingRestart(node);
+            if (conditions.record().pendingReinit().contains(node)) {
+                if (NodeMaintenancePlanner.canReinitializeNow(conditions, node)) {
                     commands.add(new NodeCommand.Reinitialize(
                             node,
                             fencingToken(),
-                            failoverConditions.primary(),
-                            NodeMaintenancePlanner.minimumCloneToken(failoverConditions.record(), node)));
+                            conditions.primary(),
+                            NodeMaintenancePlanner.minimumCloneToken(conditions.record(), node)));
                 }
             } else if (restart.isPresent()) {
                 // A restarting standby gets no follow command, because that would cancel the restart.
                 commands.add(new NodeCommand.Restart(
                         node, fencingToken(), restart.get().id()));
-            } else if (!failoverConditions.isFollowingPrimary(node)) {
-                commands.add(new NodeCommand.Follow(node, fencingToken(), failoverConditions.primary()));
+            } else if (!conditions.isFollowingPrimary(node)) {
+                commands.add(new NodeCommand.Follow(node, fencingToken(), conditions.primary()));
             }
         }
     }
 
     /** Returns the slots of nodes that have left the cluster and the quorum. They retain WAL needlessly. */
     private Set<String> orphanedSlots(AgentReport primary) {
-        Set<NodeId> retained = new HashSet<>(failoverConditions.otherNodes());
-        retained.addAll(failoverConditions.primaryState().guaranteed().standbys());
-        retained.addAll(failoverConditions.primaryState().desired().standbys());
+        Set<NodeId> retained = new HashSet<>(conditions.otherNodes());
+        retained.addAll(conditions.primaryState().guaranteed().standbys());
+        retained.addAll(conditions.primaryState().desired().standbys());
         Set<String> orphaned = new HashSet<>(primary.maintenance().slots());
         retained.forEach(node -> orphaned.remove(SlotName.of(node)));
         return orphaned;
@@ -230,11 +228,11 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
         // The server was restarted externally while marked as a standby. Nothing else would make it a primary again.
         boolean demoted = report.role() == AgentReport.Role.STANDBY;
         // An agent restarts only once per command, so a server that has exited since then must be resumed instead.
-        Optional<MaintenanceTasks.Restart> restart = failoverConditions
+        Optional<MaintenanceTasks.Restart> restart = conditions
                 .record()
                 .maintenanceTasks()
                 .pendingRestart(report.node())
-                .filter(requested -> failoverConditions.isPrimaryBeingRestarted());
+                .filter(requested -> conditions.isPrimaryBeingRestarted());
         if (restart.isPresent()) {
             renewLeaseIfDue(commands, report);
             commands.add(new NodeCommand.Restart(
@@ -244,7 +242,7 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
         } else {
             renewLeaseIfDue(commands, report);
         }
-        PrimaryState primaryState = failoverConditions.primaryState();
+        PrimaryState primaryState = conditions.primaryState();
         boolean quorumApplied = report.acceptedToken()
                                 .compareTo(new FencingToken(fencingToken().epoch(), primaryState.desiredSinceStep()))
                         >= 0
@@ -255,7 +253,7 @@ record NodeCommandPlanner(FailoverConditions failoverConditions) {
             commands.add(new NodeCommand.Synchronize(report.node(), fencingToken(), primaryState.desired()));
         }
         Set<String> orphaned = orphanedSlots(report);
-        if (failoverConditions.record().phase() == FailoverPhase.STEADY && report.isPrimary() && !orphaned.isEmpty()) {
+        if (conditions.record().phase() == FailoverPhase.STEADY && report.isPrimary() && !orphaned.isEmpty()) {
             commands.add(new NodeCommand.DropSlots(report.node(), fencingToken(), orphaned));
         }
         if (primaryState.lease().isEmpty() && report.hasLease()) {

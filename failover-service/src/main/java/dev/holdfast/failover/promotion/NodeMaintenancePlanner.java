@@ -9,6 +9,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.MaintenanceTasks.Restart.State;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -26,70 +27,66 @@ final class NodeMaintenancePlanner {
 
     private NodeMaintenancePlanner() {}
 
-    static Optional<Rejection> rejection(FailoverConditions failoverConditions, Reinitialize request) {
+    static Optional<Rejection> rejection(FailoverConditions conditions, Reinitialize request) {
         NodeId node = request.node();
-        if (node.equals(failoverConditions.primary())) {
+        if (node.equals(conditions.primary())) {
             return rejection(
                     Rejection.Code.NODE_IS_PRIMARY,
                     node + " is the primary and cannot be reinitialized; switch over to another node first");
         }
-        boolean recovering = failoverConditions.record().phase() == FailoverPhase.RECOVERING;
+        boolean recovering = conditions.record().phase() == FailoverPhase.RECOVERING;
         Optional<Rejection> notSteady =
-                recovering ? unhealthyPrimaryRejection(failoverConditions) : notSteadyRejection(failoverConditions);
+                recovering ? unhealthyPrimaryRejection(conditions) : notSteadyRejection(conditions);
         if (notSteady.isPresent()) {
             return notSteady;
         }
-        if (failoverConditions.record().maintenanceTasks().clones().containsKey(node)) {
+        if (conditions.record().maintenanceTasks().clones().containsKey(node)) {
             return rejection(Rejection.Code.OPERATION_IN_PROGRESS, node + " is already being reinitialized");
         }
-        return pendingRestartRejection(failoverConditions)
+        return pendingRestartRejection(conditions)
                 .or(() -> quorumLossRejection(
-                        failoverConditions,
+                        conditions,
                         node,
-                        "it is reinitialized; add a standby first, or lower "
-                                + "postgresql.failover.synchronousStandbys"));
+                        "it is reinitialized; add a standby first, or lower postgresql.failover.synchronousStandbys"));
     }
 
-    static Optional<Rejection> rejection(FailoverConditions failoverConditions, Restart request) {
+    static Optional<Rejection> rejection(FailoverConditions conditions, Restart request) {
         NodeId node = request.node();
-        Optional<Rejection> rejected =
-                notSteadyRejection(failoverConditions).or(() -> pendingRestartRejection(failoverConditions));
+        Optional<Rejection> rejected = notSteadyRejection(conditions).or(() -> pendingRestartRejection(conditions));
         if (rejected.isPresent()) {
             return rejected;
         }
-        if (failoverConditions.record().pendingReinit().contains(node)) {
+        if (conditions.record().pendingReinit().contains(node)) {
             return rejection(Rejection.Code.OPERATION_IN_PROGRESS, node + " is being reinitialized");
         }
-        if (failoverConditions.freshReport(node).isEmpty()) {
+        if (conditions.freshReport(node).isEmpty()) {
             return rejection(Rejection.Code.AGENT_UNREACHABLE, "the agent of " + node + " is unreachable");
         }
         return request.force()
                 ? Optional.empty()
                 : quorumLossRejection(
-                        failoverConditions,
-                        node,
-                        "it follows the primary again; add a standby first, or force the restart");
+                        conditions, node, "it follows the primary again; add a standby first, or force the restart");
     }
 
     /** Requires a healthy primary and no running failover or switchover. */
-    private static Optional<Rejection> notSteadyRejection(FailoverConditions failoverConditions) {
-        return failoverConditions.isOperationRunning()
-                ? OperatorRequestValidator.inProgressRejection(failoverConditions)
-                : unhealthyPrimaryRejection(failoverConditions);
+    private static Optional<Rejection> notSteadyRejection(FailoverConditions conditions) {
+        return conditions.isOperationRunning()
+                ? OperatorRequestValidator.inProgressRejection(conditions)
+                : unhealthyPrimaryRejection(conditions);
     }
 
-    private static Optional<Rejection> unhealthyPrimaryRejection(FailoverConditions failoverConditions) {
-        FailoverPhase phase = failoverConditions.record().phase();
+    private static Optional<Rejection> unhealthyPrimaryRejection(FailoverConditions conditions) {
+        FailoverPhase phase = conditions.record().phase();
         boolean suspected = phase == FailoverPhase.SUSPECTED || phase == FailoverPhase.BLOCKED;
-        return !suspected && failoverConditions.isPrimaryRunningInEpoch()
+        return !suspected && conditions.isPrimaryRunningInEpoch()
                 ? Optional.empty()
                 : rejection(
                         Rejection.Code.PRIMARY_UNHEALTHY,
-                        "a writable primary is required, but " + failoverConditions.primary() + " may have failed");
+                        "a writable primary is required, but " + conditions.primary() + " may have failed");
     }
 
-    private static Optional<Rejection> pendingRestartRejection(FailoverConditions failoverConditions) {
-        return failoverConditions.record().maintenanceTasks().restarts().entrySet().stream()
+    private static Optional<Rejection> pendingRestartRejection(FailoverConditions conditions) {
+        return conditions.record().maintenanceTasks().restarts().entrySet().stream()
                 .filter(entry -> entry.getValue().pending())
                 .findFirst()
                 .flatMap(entry -> rejection(
@@ -99,13 +96,13 @@ final class NodeMaintenancePlanner {
     }
 
     /** Rejects taking a synchronous standby out of service if too few would remain to acknowledge commits. */
-    static Optional<Rejection> quorumLossRejection(FailoverConditions failoverConditions, NodeId node, String until) {
-        SyncQuorum desired = failoverConditions.primaryState().desired();
-        if (!desired.standbys().contains(node) || !failoverConditions.isFollowingPrimary(node)) {
+    static Optional<Rejection> quorumLossRejection(FailoverConditions conditions, NodeId node, String until) {
+        SyncQuorum desired = conditions.primaryState().desired();
+        if (!desired.standbys().contains(node) || !conditions.isFollowingPrimary(node)) {
             return Optional.empty();
         }
         List<NodeId> remaining = desired.standbys().stream()
-                .filter(other -> !other.equals(node) && failoverConditions.isFollowingPrimary(other))
+                .filter(other -> !other.equals(node) && conditions.isFollowingPrimary(other))
                 .sorted()
                 .toList();
         return remaining.size() >= desired.required()
@@ -118,9 +115,9 @@ final class NodeMaintenancePlanner {
     }
 
     /** Records a reinitialization or restart request and consumes it. */
-    static FailoverConditions applyRequest(FailoverConditions failoverConditions, List<FailoverEvent> events) {
-        OperatorRequest request = failoverConditions.snapshot().request().orElse(null);
-        PrimaryRecord record = failoverConditions.record();
+    static FailoverConditions applyRequest(FailoverConditions conditions, List<FailoverEvent> events) {
+        OperatorRequest request = conditions.snapshot().request().orElse(null);
+        PrimaryRecord record = conditions.record();
         MaintenanceTasks tasks = record.maintenanceTasks();
         if (request instanceof Reinitialize clone) {
             Set<NodeId> pendingReinit = new HashSet<>(record.pendingReinit());
@@ -128,11 +125,11 @@ final class NodeMaintenancePlanner {
             FencingToken since = new FencingToken(
                     record.fencingToken().epoch(), record.fencingToken().step() + 1);
             events.add(event(
-                    failoverConditions,
+                    conditions,
                     EventType.NODE_CLONE_REQUESTED,
                     clone.operator() + " requested reinitialization of " + clone.node()
                             + reasonSuffix(clone.reason())));
-            return failoverConditions
+            return conditions
                     .with(record.withPendingReinit(pendingReinit)
                             .with(tasks.withClone(
                                     clone.node(), new MaintenanceTasks.Clone(since, clone.operator(), clone.reason()))))
@@ -140,29 +137,28 @@ final class NodeMaintenancePlanner {
         }
         if (request instanceof Restart restart) {
             events.add(event(
-                    failoverConditions,
+                    conditions,
                     EventType.NODE_RESTART_REQUESTED,
                     restart.operator() + " requested a restart of " + restart.node() + reasonSuffix(restart.reason())));
-            return failoverConditions
+            return conditions
                     .with(record.with(tasks.withRestart(
                             restart.node(),
                             MaintenanceTasks.Restart.requested(
                                     restart.id(),
                                     restart.operator(),
-                                    failoverConditions.snapshot().now().plus(restart.timeout())))))
+                                    conditions.snapshot().now().plus(restart.timeout())))))
                     .withoutRequest();
         }
-        return failoverConditions;
+        return conditions;
     }
 
-    /** Returns whether any server is being restarted. */
     static boolean isRestarting(PrimaryRecord record) {
         return record.maintenanceTasks().restarts().values().stream().anyMatch(MaintenanceTasks.Restart::pending);
     }
 
     /** Ends the restarts that have finished or timed out, or whose node was removed. */
     static PrimaryRecord completeRestarts(
-            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+            FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
         MaintenanceTasks tasks = record.maintenanceTasks();
         for (Map.Entry<NodeId, MaintenanceTasks.Restart> entry :
                 record.maintenanceTasks().restarts().entrySet()) {
@@ -171,17 +167,15 @@ final class NodeMaintenancePlanner {
             if (!restart.pending()) {
                 continue;
             }
-            if (isRestarted(failoverConditions, node, restart)) {
-                tasks = tasks.withRestart(node, restart.withFinalState(MaintenanceTasks.Restart.State.DONE, ""));
-                events.add(event(failoverConditions, EventType.NODE_RESTARTED, "Restarted " + node));
-            } else if (!failoverConditions.snapshot().now().isBefore(restart.until())) {
-                tasks = tasks.withRestart(
-                        node, restart.withFinalState(MaintenanceTasks.Restart.State.ABORTED, "the timeout expired"));
-                events.add(restartAbortedEvent(failoverConditions, node, "the timeout expired"));
-            } else if (failoverConditions.member(node).isEmpty()) {
-                tasks = tasks.withRestart(
-                        node, restart.withFinalState(MaintenanceTasks.Restart.State.ABORTED, "the node was removed"));
-                events.add(restartAbortedEvent(failoverConditions, node, "the node was removed"));
+            if (isRestarted(conditions, node, restart)) {
+                tasks = tasks.withRestart(node, restart.withFinalState(State.DONE, ""));
+                events.add(event(conditions, EventType.NODE_RESTARTED, "Restarted " + node));
+            } else if (!conditions.snapshot().now().isBefore(restart.until())) {
+                tasks = tasks.withRestart(node, restart.withFinalState(State.ABORTED, "the timeout expired"));
+                events.add(restartAbortedEvent(conditions, node, "the timeout expired"));
+            } else if (conditions.member(node).isEmpty()) {
+                tasks = tasks.withRestart(node, restart.withFinalState(State.ABORTED, "the node was removed"));
+                events.add(restartAbortedEvent(conditions, node, "the node was removed"));
             }
         }
         return record.with(tasks);
@@ -189,30 +183,27 @@ final class NodeMaintenancePlanner {
 
     /** Aborts pending restarts, because no server is restarted while roles change. */
     static PrimaryRecord abortRestarts(
-            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+            FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
         MaintenanceTasks tasks = record.maintenanceTasks();
         for (Map.Entry<NodeId, MaintenanceTasks.Restart> entry :
                 record.maintenanceTasks().restarts().entrySet()) {
             if (entry.getValue().pending()) {
                 String reason = "a failover or switchover started in epoch "
                         + record.fencingToken().epoch();
-                tasks = tasks.withRestart(
-                        entry.getKey(),
-                        entry.getValue().withFinalState(MaintenanceTasks.Restart.State.ABORTED, reason));
-                events.add(restartAbortedEvent(failoverConditions, entry.getKey(), reason));
+                tasks = tasks.withRestart(entry.getKey(), entry.getValue().withFinalState(State.ABORTED, reason));
+                events.add(restartAbortedEvent(conditions, entry.getKey(), reason));
             }
         }
         return record.with(tasks);
     }
 
     /** Returns whether the server has restarted and resumed its role as primary or standby. */
-    private static boolean isRestarted(
-            FailoverConditions failoverConditions, NodeId node, MaintenanceTasks.Restart restart) {
-        boolean serving = node.equals(failoverConditions.primary())
-                ? failoverConditions.isPrimaryRunningInEpoch()
-                : failoverConditions.isFollowingPrimary(node);
+    private static boolean isRestarted(FailoverConditions conditions, NodeId node, MaintenanceTasks.Restart restart) {
+        boolean serving = node.equals(conditions.primary())
+                ? conditions.isPrimaryRunningInEpoch()
+                : conditions.isFollowingPrimary(node);
         return serving
-                && failoverConditions
+                && conditions
                         .freshReport(node)
                         .flatMap(report -> report.maintenance().lastRestartId())
                         .filter(restart.id()::equals)
@@ -236,38 +227,32 @@ final class NodeMaintenancePlanner {
      * is pending, so no failover could start with it in the guaranteed quorum. A standby that is not following is
      * reinitialized immediately.
      */
-    static boolean canReinitializeNow(FailoverConditions failoverConditions, NodeId node) {
-        boolean inQuorum = failoverConditions
-                        .primaryState()
-                        .guaranteed()
-                        .standbys()
-                        .contains(node)
-                || failoverConditions.primaryState().desired().standbys().contains(node);
-        return !failoverConditions.record().maintenanceTasks().clones().containsKey(node)
+    static boolean canReinitializeNow(FailoverConditions conditions, NodeId node) {
+        boolean inQuorum = conditions.primaryState().guaranteed().standbys().contains(node)
+                || conditions.primaryState().desired().standbys().contains(node);
+        return !conditions.record().maintenanceTasks().clones().containsKey(node)
                 || !inQuorum
-                || !failoverConditions.isFollowingPrimary(node);
+                || !conditions.isFollowingPrimary(node);
     }
 
     /** Removes finished clones, and those of removed nodes, which will never report completion. */
-    static PrimaryRecord withoutFinishedClones(FailoverConditions failoverConditions, PrimaryRecord record) {
+    static PrimaryRecord withoutFinishedClones(FailoverConditions conditions, PrimaryRecord record) {
         MaintenanceTasks tasks = record.maintenanceTasks();
         for (NodeId node : record.maintenanceTasks().clones().keySet()) {
             if (!record.pendingReinit().contains(node)
-                    || failoverConditions.member(node).isEmpty()) {
+                    || conditions.member(node).isEmpty()) {
                 tasks = tasks.withoutClone(node);
             }
         }
         return record.with(tasks);
     }
 
-    private static FailoverEvent restartAbortedEvent(
-            FailoverConditions failoverConditions, NodeId node, String reason) {
-        return event(
-                failoverConditions, EventType.NODE_RESTART_ABORTED, "Aborted the restart of " + node + ": " + reason);
+    private static FailoverEvent restartAbortedEvent(FailoverConditions conditions, NodeId node, String reason) {
+        return event(conditions, EventType.NODE_RESTART_ABORTED, "Aborted the restart of " + node + ": " + reason);
     }
 
-    private static FailoverEvent event(FailoverConditions failoverConditions, EventType type, String text) {
-        return new FailoverEvent(type, text, FailoverDecider.evidence(failoverConditions.snapshot()));
+    private static FailoverEvent event(FailoverConditions conditions, EventType type, String text) {
+        return new FailoverEvent(type, text, FailoverDecider.evidence(conditions.snapshot()));
     }
 
     private static String reasonSuffix(String reason) {

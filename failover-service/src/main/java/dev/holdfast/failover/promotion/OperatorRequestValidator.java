@@ -19,32 +19,32 @@ final class OperatorRequestValidator {
 
     private OperatorRequestValidator() {}
 
-    static Optional<Rejection> rejection(FailoverConditions failoverConditions, OperatorRequest request) {
-        Optional<Rejection> stale = failoverConditions.staleRecordRejection();
+    static Optional<Rejection> rejection(FailoverConditions conditions, OperatorRequest request) {
+        Optional<Rejection> stale = conditions.staleRecordRejection();
         if (stale.isPresent()) {
             return stale;
         }
-        long epoch = failoverConditions.record().fencingToken().epoch();
+        long epoch = conditions.record().fencingToken().epoch();
         if (request.epoch() != epoch) {
             return rejection(
                     Rejection.Code.STALE_EPOCH,
                     "the request is for epoch " + request.epoch() + ", but the current epoch is " + epoch);
         }
         return switch (request) {
-            case AcknowledgeFlapping ignored -> Optional.empty();
-            case OperatorRequest.Reinitialize clone -> NodeMaintenancePlanner.rejection(failoverConditions, clone);
-            case OperatorRequest.Restart restart -> NodeMaintenancePlanner.rejection(failoverConditions, restart);
-            case OperatorRequest.Degrade ignored -> new SyncQuorumPlanner(failoverConditions).degradeRejection();
-            case Cancel ignored -> cancelRejection(failoverConditions);
-            case Failover failover -> failoverRejection(failoverConditions, failover);
-            case Switchover switchover -> switchoverRejection(failoverConditions, switchover);
+            case AcknowledgeFlapping _ -> Optional.empty();
+            case OperatorRequest.Reinitialize clone -> NodeMaintenancePlanner.rejection(conditions, clone);
+            case OperatorRequest.Restart restart -> NodeMaintenancePlanner.rejection(conditions, restart);
+            case OperatorRequest.Degrade _ -> new SyncQuorumPlanner(conditions).degradeRejection();
+            case Cancel _ -> cancelRejection(conditions);
+            case Failover failover -> failoverRejection(conditions, failover);
+            case Switchover switchover -> switchoverRejection(conditions, switchover);
         };
     }
 
-    private static Optional<Rejection> cancelRejection(FailoverConditions failoverConditions) {
-        return switch (failoverConditions.record().phase()) {
+    private static Optional<Rejection> cancelRejection(FailoverConditions conditions) {
+        return switch (conditions.record().phase()) {
             case FENCING ->
-                failoverConditions.primaryState().confirmed()
+                conditions.primaryState().confirmed()
                         ? Optional.empty()
                         : rejection(Rejection.Code.POINT_OF_NO_RETURN, "a promotion has already been attempted");
             case PROMOTING, REPOINTING, VERIFYING, RECOVERING ->
@@ -54,54 +54,53 @@ final class OperatorRequestValidator {
         };
     }
 
-    private static Optional<Rejection> failoverRejection(FailoverConditions failoverConditions, Failover request) {
-        if (failoverConditions.isOperationRunning()) {
-            return inProgressRejection(failoverConditions);
+    private static Optional<Rejection> failoverRejection(FailoverConditions conditions, Failover request) {
+        if (conditions.isOperationRunning()) {
+            return inProgressRejection(conditions);
         }
         if (request.allowDataLoss()) {
             return request.reason().isBlank()
                     ? rejection(
                             Rejection.Code.REASON_MISSING,
                             "allowDataLoss requires a reason, which is recorded permanently")
-                    : request.target().flatMap(node -> ineligibleNodeRejection(failoverConditions, node));
+                    : request.target().flatMap(node -> ineligibleNodeRejection(conditions, node));
         }
-        Optional<Rejection> rejected = failoverConditions.standbysRejection();
-        return rejected.isPresent() ? rejected : targetRejection(failoverConditions, request.target());
+        Optional<Rejection> rejected = conditions.standbysRejection();
+        return rejected.isPresent() ? rejected : targetRejection(conditions, request.target());
     }
 
-    private static Optional<Rejection> switchoverRejection(FailoverConditions failoverConditions, Switchover request) {
-        if (failoverConditions.isOperationRunning()) {
-            return inProgressRejection(failoverConditions);
+    private static Optional<Rejection> switchoverRejection(FailoverConditions conditions, Switchover request) {
+        if (conditions.isOperationRunning()) {
+            return inProgressRejection(conditions);
         }
-        Optional<Rejection> conflict = conflictingOperationRejection(failoverConditions, request)
-                .or(() -> endedOperationRejection(failoverConditions, request));
+        Optional<Rejection> conflict = conflictingOperationRejection(conditions, request)
+                .or(() -> endedOperationRejection(conditions, request));
         if (conflict.isPresent()) {
             return conflict;
         }
-        if (failoverConditions.record().phase() != FailoverPhase.STEADY
-                || !failoverConditions.isPrimaryRunningInEpoch()) {
+        if (conditions.record().phase() != FailoverPhase.STEADY || !conditions.isPrimaryRunningInEpoch()) {
             return rejection(
                     Rejection.Code.PRIMARY_UNHEALTHY,
-                    "a switchover requires a healthy primary, but " + failoverConditions.primary()
+                    "a switchover requires a healthy primary, but " + conditions.primary()
                             + " may have failed; consider a failover instead");
         }
-        Set<NodeId> guaranteed = failoverConditions.primaryState().guaranteed().standbys();
-        List<NodeId> following = failoverConditions.readyStandbys().stream()
-                .filter(node -> failoverConditions.lacksQuorumGuarantee() || guaranteed.contains(node))
-                .filter(node -> failoverConditions.isEligible(node) && failoverConditions.isFollowingPrimary(node))
+        Set<NodeId> guaranteed = conditions.primaryState().guaranteed().standbys();
+        List<NodeId> following = conditions.readyStandbys().stream()
+                .filter(node -> conditions.lacksQuorumGuarantee() || guaranteed.contains(node))
+                .filter(node -> conditions.isEligible(node) && conditions.isFollowingPrimary(node))
                 .toList();
         if (following.isEmpty()) {
             return rejection(Rejection.Code.NO_CANDIDATE, "no eligible synchronous standby is following the primary");
         }
-        return targetRejection(failoverConditions, request.target())
+        return targetRejection(conditions, request.target())
                 .or(() -> backlogRejection(
-                        failoverConditions, request.target().map(List::of).orElse(following)));
+                        conditions, request.target().map(List::of).orElse(following)));
     }
 
     /** A running operation would fail if the roles of its nodes changed. */
     private static Optional<Rejection> conflictingOperationRejection(
-            FailoverConditions failoverConditions, Switchover request) {
-        return failoverConditions
+            FailoverConditions conditions, Switchover request) {
+        return conditions
                 .snapshot()
                 .operation()
                 .filter(running -> !request.operation().equals(Optional.of(running.id())))
@@ -113,9 +112,8 @@ final class OperatorRequestValidator {
     }
 
     /** The request of an operation can arrive after the operation was canceled. */
-    private static Optional<Rejection> endedOperationRejection(
-            FailoverConditions failoverConditions, Switchover request) {
-        boolean stillRunning = failoverConditions
+    private static Optional<Rejection> endedOperationRejection(FailoverConditions conditions, Switchover request) {
+        boolean stillRunning = conditions
                 .snapshot()
                 .operation()
                 .filter(FailoverSnapshot.ActiveOperation::running)
@@ -128,13 +126,13 @@ final class OperatorRequestValidator {
     }
 
     /** Writes would be blocked while the candidate catches up, so it should do that before the primary stops. */
-    private static Optional<Rejection> backlogRejection(FailoverConditions failoverConditions, List<NodeId> targets) {
-        CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
-        return targets.stream().allMatch(candidateSelector::isFarBehind)
+    private static Optional<Rejection> backlogRejection(FailoverConditions conditions, List<NodeId> targets) {
+        CandidateSelector selector = new CandidateSelector(conditions);
+        return targets.stream().allMatch(selector::isFarBehind)
                 ? rejection(
                         Rejection.Code.NO_CANDIDATE,
                         targets.stream()
-                                        .map(node -> node + " has " + candidateSelector.backlogBytes(node)
+                                        .map(node -> node + " has " + selector.backlogBytes(node)
                                                 + " bytes of WAL to receive or replay")
                                         .collect(Collectors.joining(", "))
                                 + "; the limit for a switchover is " + CandidateSelector.MAX_BACKLOG_BYTES
@@ -142,9 +140,9 @@ final class OperatorRequestValidator {
                 : Optional.empty();
     }
 
-    private static Optional<Rejection> targetRejection(FailoverConditions failoverConditions, Optional<NodeId> target) {
-        return target.flatMap(node -> ineligibleNodeRejection(failoverConditions, node)
-                .or(() -> failoverConditions.readyStandbys().contains(node)
+    private static Optional<Rejection> targetRejection(FailoverConditions conditions, Optional<NodeId> target) {
+        return target.flatMap(node -> ineligibleNodeRejection(conditions, node)
+                .or(() -> conditions.readyStandbys().contains(node)
                         ? Optional.empty()
                         : rejection(
                                 Rejection.Code.NO_CANDIDATE,
@@ -153,23 +151,23 @@ final class OperatorRequestValidator {
     }
 
     /** Returns a rejection that applies even if data loss is allowed. */
-    private static Optional<Rejection> ineligibleNodeRejection(FailoverConditions failoverConditions, NodeId node) {
-        if (node.equals(failoverConditions.primary())) {
+    private static Optional<Rejection> ineligibleNodeRejection(FailoverConditions conditions, NodeId node) {
+        if (node.equals(conditions.primary())) {
             return rejection(Rejection.Code.NO_CANDIDATE, node + " is already the primary");
         }
-        return failoverConditions.isEligible(node)
+        return conditions.isEligible(node)
                 ? Optional.empty()
                 : rejection(
                         Rejection.Code.NO_CANDIDATE,
                         node + " is not eligible for promotion: it is tagged nofailover or out of service");
     }
 
-    static Optional<Rejection> inProgressRejection(FailoverConditions failoverConditions) {
+    static Optional<Rejection> inProgressRejection(FailoverConditions conditions) {
         return rejection(
                 Rejection.Code.OPERATION_IN_PROGRESS,
                 "only one operation can run at a time; the cluster is in phase "
-                        + failoverConditions.record().phase()
-                        + failoverConditions
+                        + conditions.record().phase()
+                        + conditions
                                 .record()
                                 .activeFailover()
                                 .map(activeFailover ->

@@ -29,31 +29,31 @@ import java.util.TreeMap;
  * increase therefore reaches the primary only when it is in effect on every standby, and a decrease reaches the
  * standbys only when it is in effect on the primary.
  */
-record ParameterRollout(FailoverConditions failoverConditions) {
+record ParameterRollout(FailoverConditions conditions) {
 
     private static final String RESTART_ID_PREFIX = "parameters ";
 
     private Map<String, String> declaredParameters() {
-        return failoverConditions.snapshot().parameters();
+        return conditions.snapshot().parameters();
     }
 
     private Optional<Rollout> rollout() {
-        return failoverConditions.record().maintenanceTasks().rollout();
+        return conditions.record().maintenanceTasks().rollout();
     }
 
     private Optional<NodeParameters> reportedParameters(NodeId node) {
-        return failoverConditions
+        return conditions
                 .freshReport(node)
                 .flatMap(report -> report.maintenance().parameters());
     }
 
     private List<NodeId> standbys() {
-        return failoverConditions.otherNodes().stream().sorted().toList();
+        return conditions.otherNodes().stream().sorted().toList();
     }
 
     /** Starts, advances, stops or completes the rollout, and returns the updated record. */
     PrimaryRecord advance(List<FailoverEvent> events) {
-        PrimaryRecord record = failoverConditions.record();
+        PrimaryRecord record = conditions.record();
         String digest = ServerParameters.digest(declaredParameters());
         Optional<Rollout> current = rollout();
         if (current.isEmpty() && declaredParameters().isEmpty()) {
@@ -90,27 +90,27 @@ record ParameterRollout(FailoverConditions failoverConditions) {
 
     /** Returns the command for the next server. Servers are configured one at a time, and never during a restart. */
     Optional<NodeCommand> nextCommand() {
-        boolean idle = failoverConditions.record().phase() == FailoverPhase.STEADY
+        boolean idle = conditions.record().phase() == FailoverPhase.STEADY
                 && rollout().filter(known -> known.stage() != Stage.STOPPED).isPresent()
-                && !NodeMaintenancePlanner.isRestarting(failoverConditions.record());
-        if (!idle || reportedParameters(failoverConditions.primary()).isEmpty()) {
+                && !NodeMaintenancePlanner.isRestarting(conditions.record());
+        if (!idle || reportedParameters(conditions.primary()).isEmpty()) {
             return Optional.empty();
         }
         for (NodeId node : standbys()) {
             Optional<NodeParameters> reported =
-                    reportedParameters(node).filter(known -> failoverConditions.isFollowingPrimary(node));
+                    reportedParameters(node).filter(known -> conditions.isFollowingPrimary(node));
             if (reported.isPresent() && !hasTargetParameters(node)) {
                 return Optional.of(configureCommand(node));
             }
         }
-        NodeId primary = failoverConditions.primary();
+        NodeId primary = conditions.primary();
         return !hasTargetParameters(primary) && areStandbysUpdated()
                 ? Optional.of(configureCommand(primary))
                 : Optional.empty();
     }
 
     private NodeCommand configureCommand(NodeId node) {
-        return new NodeCommand.Configure(node, failoverConditions.record().fencingToken(), targetParameters(node));
+        return new NodeCommand.Configure(node, conditions.record().fencingToken(), targetParameters(node));
     }
 
     private boolean hasTargetParameters(NodeId node) {
@@ -133,16 +133,16 @@ record ParameterRollout(FailoverConditions failoverConditions) {
         List<NodeId> reachable = standbys().stream()
                 .filter(node -> reportedParameters(node).isPresent())
                 .toList();
-        return failoverConditions.otherNodes().isEmpty()
+        return conditions.otherNodes().isEmpty()
                 || (!reachable.isEmpty()
                         && reachable.stream()
-                                .allMatch(node -> failoverConditions.isFollowingPrimary(node)
+                                .allMatch(node -> conditions.isFollowingPrimary(node)
                                         && hasTargetParameters(node)
                                         && !isRestartPending(node)));
     }
 
     private boolean isAppliedEverywhere() {
-        return failoverConditions.snapshot().members().stream()
+        return conditions.snapshot().members().stream()
                 .map(Member::id)
                 .allMatch(node -> reportedParameters(node)
                                 .filter(reported ->
@@ -153,7 +153,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
 
     /** Returns why the rollout cannot continue, if it cannot. */
     private Optional<String> findError(Rollout rollout) {
-        for (Member member : failoverConditions.snapshot().members()) {
+        for (Member member : conditions.snapshot().members()) {
             NodeId node = member.id();
             Optional<NodeParameters> reported = reportedParameters(node);
             Optional<String> rejected = reported.flatMap(NodeParameters::rejected)
@@ -162,11 +162,8 @@ record ParameterRollout(FailoverConditions failoverConditions) {
             if (rejected.isPresent()) {
                 return rejected;
             }
-            boolean alreadyRestarted = Optional.ofNullable(failoverConditions
-                            .record()
-                            .maintenanceTasks()
-                            .restarts()
-                            .get(node))
+            boolean alreadyRestarted = Optional.ofNullable(
+                            conditions.record().maintenanceTasks().restarts().get(node))
                     .filter(restart -> restart.id().equals(restartId(rollout, reported))
                             && restart.state() == MaintenanceTasks.Restart.State.DONE)
                     .isPresent();
@@ -189,17 +186,17 @@ record ParameterRollout(FailoverConditions failoverConditions) {
 
     /** Requests a restart of the next standby whose parameters require one, if the quorum allows it. */
     private Optional<PrimaryRecord> restartNextStandby(Rollout rollout, List<FailoverEvent> events) {
-        PrimaryRecord record = failoverConditions.record();
+        PrimaryRecord record = conditions.record();
         boolean quorumStable =
                 record.primaryState().guaranteed().equals(record.primaryState().desired());
         if (!quorumStable || NodeMaintenancePlanner.isRestarting(record)) {
             return Optional.empty();
         }
         for (NodeId node : standbys()) {
-            if (failoverConditions.isFollowingPrimary(node)
+            if (conditions.isFollowingPrimary(node)
                     && hasTargetParameters(node)
                     && isRestartPending(node)
-                    && NodeMaintenancePlanner.quorumLossRejection(failoverConditions, node, "")
+                    && NodeMaintenancePlanner.quorumLossRejection(conditions, node, "")
                             .isEmpty()) {
                 events.add(event(
                         EventType.NODE_RESTART_REQUESTED,
@@ -211,10 +208,10 @@ record ParameterRollout(FailoverConditions failoverConditions) {
                                 MaintenanceTasks.Restart.requested(
                                         restartId(rollout, reportedParameters(node)),
                                         "the parameter rollout",
-                                        failoverConditions
+                                        conditions
                                                 .snapshot()
                                                 .now()
-                                                .plus(failoverConditions
+                                                .plus(conditions
                                                         .policy()
                                                         .timing()
                                                         .recover())))));
@@ -226,7 +223,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
     /** Returns the declared parameters, except for hot standby limits that must wait for other nodes. */
     private Map<String, String> targetParameters(NodeId node) {
         Map<String, String> target = new HashMap<>(declaredParameters());
-        Map<String, Long> primaryLimits = reportedParameters(failoverConditions.primary())
+        Map<String, Long> primaryLimits = reportedParameters(conditions.primary())
                 .map(NodeParameters::hotStandbyLimits)
                 .orElse(Map.of());
         for (String name : ServerParameters.HOT_STANDBY_LIMITS) {
@@ -236,7 +233,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
             }
             Optional<Long> desired =
                     Optional.ofNullable(declaredParameters().get(name)).map(Long::valueOf);
-            boolean deferred = node.equals(failoverConditions.primary())
+            boolean deferred = node.equals(conditions.primary())
                     ? desired.filter(value -> value > effective && !allStandbysHaveAtLeast(name, value))
                             .isPresent()
                     : desired.map(value -> value < effective).orElseGet(() -> isBeingRemoved(name));
@@ -248,7 +245,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
     }
 
     private boolean allStandbysHaveAtLeast(String name, long value) {
-        return failoverConditions.otherNodes().stream()
+        return conditions.otherNodes().stream()
                 .allMatch(node -> reportedParameters(node)
                         .map(NodeParameters::hotStandbyLimits)
                         .map(limits -> limits.get(name))
@@ -258,7 +255,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
 
     /** Returns whether the parameter is no longer declared but still in effect on the primary. */
     private boolean isBeingRemoved(String name) {
-        NodeId primary = failoverConditions.primary();
+        NodeId primary = conditions.primary();
         return rollout().filter(known -> known.names().contains(name)).isPresent()
                 && (!hasTargetParameters(primary)
                         || reportedParameters(primary)
@@ -267,6 +264,6 @@ record ParameterRollout(FailoverConditions failoverConditions) {
     }
 
     private FailoverEvent event(EventType type, String text) {
-        return new FailoverEvent(type, text, FailoverDecider.evidence(failoverConditions.snapshot()));
+        return new FailoverEvent(type, text, FailoverDecider.evidence(conditions.snapshot()));
     }
 }

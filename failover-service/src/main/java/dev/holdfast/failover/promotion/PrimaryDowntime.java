@@ -11,7 +11,7 @@ import java.util.Optional;
  * Tracks how long the primary has been down. The observers' verdict is not sufficient, because a server in crash
  * recovery keeps responding to them.
  */
-record PrimaryDowntime(FailoverConditions failoverConditions) {
+record PrimaryDowntime(FailoverConditions conditions) {
 
     /** Multiplies the start timeout for an unconfirmed primary, which may hold writes that would be lost with it. */
     private static final int UNCONFIRMED_TIMEOUT_FACTOR = 3;
@@ -22,59 +22,51 @@ record PrimaryDowntime(FailoverConditions failoverConditions) {
      * from it. Without a fresh report, the stored value is kept.
      */
     Optional<Instant> downSince() {
-        if (failoverConditions.usesFenceHook() || failoverConditions.isPrimaryBeingRestarted()) {
+        if (conditions.usesFenceHook() || conditions.isPrimaryBeingRestarted()) {
             return Optional.empty();
         }
-        Optional<Instant> stored = failoverConditions.primaryState().downSince();
-        Optional<AgentReport> report = failoverConditions.freshReport(failoverConditions.primary());
+        Optional<Instant> stored = conditions.primaryState().downSince();
+        Optional<AgentReport> report = conditions.freshReport(conditions.primary());
         if (report.isEmpty() || report.get().postgres() == Postgres.FENCED) {
             return stored;
         }
-        boolean demoted =
-                failoverConditions.primaryState().confirmed() && report.get().role() == AgentReport.Role.STANDBY;
+        boolean demoted = conditions.primaryState().confirmed() && report.get().role() == AgentReport.Role.STANDBY;
         boolean running = !demoted
                 && (report.get().postgres() == Postgres.RUNNING
                         || report.get().postgres() == Postgres.UP
-                        || failoverConditions.otherNodes().stream()
-                                .flatMap(node -> failoverConditions.freshReport(node).stream())
+                        || conditions.otherNodes().stream()
+                                .flatMap(node -> conditions.freshReport(node).stream())
                                 .flatMap(other -> other.upstream().stream())
-                                .anyMatch(failoverConditions.primary()::equals));
+                                .anyMatch(conditions.primary()::equals));
         return running ? Optional.empty() : stored.or(() -> Optional.of(now()));
     }
 
     boolean exceedsStartTimeout() {
-        Duration start = failoverConditions.policy().timing().start();
-        Duration limit =
-                failoverConditions.primaryState().confirmed() ? start : start.multipliedBy(UNCONFIRMED_TIMEOUT_FACTOR);
-        return failoverConditions.freshReport(failoverConditions.primary()).isPresent()
+        Duration start = conditions.policy().timing().start();
+        Duration limit = conditions.primaryState().confirmed() ? start : start.multipliedBy(UNCONFIRMED_TIMEOUT_FACTOR);
+        return conditions.freshReport(conditions.primary()).isPresent()
                 && downSince()
                         .filter(since -> !now().isBefore(since.plus(limit)))
                         .isPresent();
     }
 
-    /**
-     * Returns the last time at which the primary was known to accept writes, according to its agent or the health
-     * checks.
-     */
+    /** Returns when the primary was last known to accept writes, according to its agent or the health checks. */
     Instant outageStart() {
-        Optional<Duration> stalled = failoverConditions.writesStalledFor(failoverConditions.primary());
-        Optional<AgentReport> report = failoverConditions.latestReport(failoverConditions.primary());
+        Optional<Duration> stalled = conditions.writesStalledFor(conditions.primary());
+        Optional<AgentReport> report = conditions.latestReport(conditions.primary());
         Instant reportedAt = now().minus(report.map(AgentReport::age).orElse(Duration.ZERO));
         if (stalled.isPresent()) {
             return reportedAt.minus(stalled.get());
         }
         Optional<Instant> stopped = downSince();
-        if (stopped.isPresent() || failoverConditions.snapshot().verdict() != HealthStatus.UNHEALTHY) {
+        if (stopped.isPresent() || conditions.snapshot().verdict() != HealthStatus.UNHEALTHY) {
             return stopped.orElse(now());
         }
-        if (failoverConditions.isBlockedByServingPrimary()) {
+        if (conditions.isBlockedByServingPrimary()) {
             return reportedAt;
         }
-        Instant lastGoodCheck = failoverConditions
-                .snapshot()
-                .failingSince()
-                .filter(now()::isAfter)
-                .orElse(now());
+        Instant lastGoodCheck =
+                conditions.snapshot().failingSince().filter(now()::isAfter).orElse(now());
         // Agents are polled more often than nodes are checked, so an unreachable agent's last report may be later.
         boolean wasServing = report.filter(
                         last -> last.isPrimary() && last.freshness().overdue())
@@ -83,6 +75,6 @@ record PrimaryDowntime(FailoverConditions failoverConditions) {
     }
 
     private Instant now() {
-        return failoverConditions.snapshot().now();
+        return conditions.snapshot().now();
     }
 }

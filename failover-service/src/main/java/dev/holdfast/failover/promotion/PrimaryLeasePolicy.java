@@ -22,32 +22,32 @@ final class PrimaryLeasePolicy {
     private PrimaryLeasePolicy() {}
 
     /** Returns the lease that the current primary needs, given the declared durability and the guaranteed quorum. */
-    static Optional<Lease> requiredLease(FailoverConditions failoverConditions) {
-        PrimaryState primaryState = failoverConditions.primaryState();
-        boolean required = failoverConditions.isDeclaredAsync()
+    static Optional<Lease> requiredLease(FailoverConditions conditions) {
+        PrimaryState primaryState = conditions.primaryState();
+        boolean required = conditions.isDeclaredAsync()
                 || (primaryState.lease().isPresent()
                         && primaryState.guaranteed().guaranteesNothing());
         if (!required) {
             return Optional.empty();
         }
-        Duration declared = failoverConditions.policy().timing().lease();
+        Duration declared = conditions.policy().timing().lease();
         Duration maxDuration = primaryState
                 .lease()
                 .map(Lease::maxDuration)
                 .filter(known -> known.compareTo(declared) > 0)
                 .orElse(declared);
         boolean acquired = primaryState.lease().filter(Lease::acquired).isPresent()
-                || failoverConditions
-                        .freshReportInEpoch(failoverConditions.primary())
+                || conditions
+                        .freshReportInEpoch(conditions.primary())
                         .filter(AgentReport::hasLease)
                         .isPresent();
         return Optional.of(new Lease(maxDuration, acquired, Optional.empty()));
     }
 
     /** Returns the lease for a candidate, which is promoted only after its agent has acquired the lease. */
-    static Optional<Lease> candidateLease(FailoverConditions failoverConditions) {
-        return failoverConditions.isDeclaredAsync()
-                ? Optional.of(new Lease(failoverConditions.policy().timing().lease(), true, Optional.empty()))
+    static Optional<Lease> candidateLease(FailoverConditions conditions) {
+        return conditions.isDeclaredAsync()
+                ? Optional.of(new Lease(conditions.policy().timing().lease(), true, Optional.empty()))
                 : Optional.empty();
     }
 
@@ -60,10 +60,7 @@ final class PrimaryLeasePolicy {
                 primaryState.lease().map(lease -> new Lease(lease.maxDuration(), lease.acquired(), Optional.empty())));
     }
 
-    /**
-     * Returns when the last lease expires, if {@code before} already had the new epoch and the expiry is not yet
-     * recorded.
-     */
+    /** Returns when the last lease expires, if {@code before} had the new epoch and no expiry is recorded yet. */
     static Optional<Instant> latestExpiry(PrimaryRecord before, PrimaryRecord record, Instant now) {
         boolean isStored = before.phase() == FailoverPhase.FENCING
                 && record.phase() == FailoverPhase.FENCING

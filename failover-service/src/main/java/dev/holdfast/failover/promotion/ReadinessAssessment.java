@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Computes {@link FailoverReadiness} with the predicates that a real failover uses. */
-record ReadinessAssessment(FailoverConditions failoverConditions) {
+record ReadinessAssessment(FailoverConditions conditions) {
 
     FailoverReadiness assess() {
-        Optional<NodeId> candidate = new CandidateSelector(failoverConditions)
+        Optional<NodeId> candidate = new CandidateSelector(conditions)
                 .switchoverCandidates().stream().findFirst();
         List<Condition> findings = new ArrayList<>();
         addPolicyObstacles(findings);
         addStandbyObstacles(findings, candidate);
-        failoverConditions
+        conditions
                 .record()
                 .drift()
                 .durabilityRisks()
                 .forEach(risk -> findings.add(clusterCondition(ConditionType.DURABILITY_WEAKENED, risk)));
-        failoverConditions
+        conditions
                 .snapshot()
                 .members()
                 .forEach(member -> worstCondition(member.id()).ifPresent(findings::add));
@@ -48,35 +48,33 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
                 status,
                 loss,
                 candidate,
-                "If " + failoverConditions.primary() + " failed now, " + outcome + ", and " + describe(loss, candidate)
-                        + ".",
+                "If " + conditions.primary() + " failed now, " + outcome + ", and " + describe(loss, candidate) + ".",
                 findings);
     }
 
     private void addPolicyObstacles(List<Condition> findings) {
-        addIfRejected(findings, ConditionType.STALE_RECORD, failoverConditions.staleRecordRejection());
-        FailoverPhase phase = failoverConditions.record().phase();
-        if (phase == FailoverPhase.FENCING || !failoverConditions.primaryState().confirmed()) {
+        addIfRejected(findings, ConditionType.STALE_RECORD, conditions.staleRecordRejection());
+        FailoverPhase phase = conditions.record().phase();
+        if (phase == FailoverPhase.FENCING || !conditions.primaryState().confirmed()) {
             findings.add(clusterCondition(
                     ConditionType.FAILOVER_IN_PROGRESS, "The primary is being replaced (phase " + phase + ")"));
         }
-        if (failoverConditions.snapshot().paused()) {
+        if (conditions.snapshot().paused()) {
             findings.add(clusterCondition(ConditionType.PAUSED, "Automatic failover is paused"));
         }
-        if (failoverConditions.snapshot().verdict() == HealthStatus.UNKNOWN) {
+        if (conditions.snapshot().verdict() == HealthStatus.UNKNOWN) {
             findings.add(clusterCondition(
                     ConditionType.NO_OBSERVER_QUORUM,
-                    "The observers have no verdict on " + failoverConditions.primary()
+                    "The observers have no verdict on " + conditions.primary()
                             + ", so the loss of its host would not be detected"));
         }
-        addIfRejected(findings, ConditionType.BACKOFF, failoverConditions.backoffRejection());
-        addIfRejected(findings, ConditionType.FLAPPING, failoverConditions.flappingRejection());
+        addIfRejected(findings, ConditionType.BACKOFF, conditions.backoffRejection());
+        addIfRejected(findings, ConditionType.FLAPPING, conditions.flappingRejection());
     }
 
     private void addStandbyObstacles(List<Condition> findings, Optional<NodeId> candidate) {
-        Optional<Rejection> rejection = failoverConditions
-                .standbysRejection()
-                .or(() -> new CandidateSelector(failoverConditions).readyStandbysRejection());
+        Optional<Rejection> rejection =
+                conditions.standbysRejection().or(() -> new CandidateSelector(conditions).readyStandbysRejection());
         if (rejection.isPresent()) {
             ConditionType type = switch (rejection.get().code()) {
                 case TOO_FEW_STANDBYS -> ConditionType.TOO_FEW_STANDBYS;
@@ -94,12 +92,12 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
     }
 
     private boolean wouldWaitForStandby(NodeId candidate) {
-        return !failoverConditions.isDeclaredAsync()
-                && !failoverConditions.usesFenceHook()
-                && failoverConditions.policy().onStandbyLoss() == OnStandbyLoss.WAIT
-                && failoverConditions.otherNodes().stream()
-                        .filter(node -> !node.equals(candidate) && !failoverConditions.isDelayed(node))
-                        .noneMatch(node -> failoverConditions
+        return !conditions.isDeclaredAsync()
+                && !conditions.usesFenceHook()
+                && conditions.policy().onStandbyLoss() == OnStandbyLoss.WAIT
+                && conditions.otherNodes().stream()
+                        .filter(node -> !node.equals(candidate) && !conditions.isDelayed(node))
+                        .noneMatch(node -> conditions
                                 .freshReport(node)
                                 .filter(AgentReport::isConsistentStandby)
                                 .isPresent());
@@ -107,7 +105,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
 
     /** Returns the node's most serious condition. */
     private Optional<Condition> worstCondition(NodeId node) {
-        Optional<Condition> stalled = failoverConditions
+        Optional<Condition> stalled = conditions
                 .writesStalledFor(node)
                 .flatMap(time -> nodeCondition(
                         node,
@@ -116,16 +114,16 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
         if (stalled.isPresent()) {
             return stalled;
         }
-        Optional<AgentReport> report = failoverConditions.freshReport(node);
+        Optional<AgentReport> report = conditions.freshReport(node);
         Optional<String> obstacle = report.flatMap(fresh -> fresh.conditions().blockedReason());
-        if (node.equals(failoverConditions.primary())) {
+        if (node.equals(conditions.primary())) {
             return obstacle.flatMap(fault -> nodeCondition(node, ConditionType.PRIMARY_MISCONFIGURED, fault));
         }
 
         if (report.isEmpty()) {
             return nodeCondition(node, ConditionType.STANDBY_UNAVAILABLE, "is unreachable");
         }
-        if (failoverConditions.isDelayed(node)) {
+        if (conditions.isDelayed(node)) {
             return nodeCondition(
                     node,
                     ConditionType.STANDBY_DELAYED,
@@ -135,8 +133,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
         if (obstacle.isPresent()) {
             return nodeCondition(node, ConditionType.STANDBY_MISCONFIGURED, obstacle.get());
         }
-        if (report.get().upstream().filter(failoverConditions.primary()::equals).isEmpty()
-                && !failoverConditions.usesFenceHook()) {
+        if (report.get().upstream().filter(conditions.primary()::equals).isEmpty() && !conditions.usesFenceHook()) {
             return report.get()
                     .conditions()
                     .commandFailure()
@@ -147,21 +144,21 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
                             ConditionType.STANDBY_UNAVAILABLE,
                             "is " + report.get().postgres() + " and does not stream from the primary"));
         }
-        CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
-        return candidateSelector.isFarBehind(node)
+        CandidateSelector selector = new CandidateSelector(conditions);
+        return selector.isFarBehind(node)
                 ? nodeCondition(
                         node,
                         ConditionType.REPLAY_BACKLOG,
-                        "has " + candidateSelector.backlogBytes(node) + " bytes of WAL to receive or replay")
+                        "has " + selector.backlogBytes(node) + " bytes of WAL to receive or replay")
                 : Optional.empty();
     }
 
     /** Returns a condition for each candidate, or for {@code target}, that lacks logical slots of the primary. */
     Stream<Condition> lostSlotConditions(Optional<NodeId> target) {
         List<NodeId> candidates =
-                target.map(List::of).orElseGet(() -> new CandidateSelector(failoverConditions).switchoverCandidates());
+                target.map(List::of).orElseGet(() -> new CandidateSelector(conditions).switchoverCandidates());
         return candidates.stream().flatMap(node -> {
-            List<String> lost = new ArrayList<>(logicalSlots(failoverConditions.primary()));
+            List<String> lost = new ArrayList<>(logicalSlots(conditions.primary()));
             lost.removeAll(logicalSlots(node));
             return lost.isEmpty()
                     ? Stream.empty()
@@ -175,20 +172,20 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
     }
 
     private List<String> logicalSlots(NodeId node) {
-        return failoverConditions
+        return conditions
                 .latestReport(node)
                 .map(report -> report.conditions().logicalSlots())
                 .orElse(List.of());
     }
 
     private DataLoss dataLoss() {
-        if (failoverConditions.reliesOnLease()) {
+        if (conditions.reliesOnLease()) {
             return DataLoss.POSSIBLE;
         }
-        boolean proven = !failoverConditions.usesFenceHook()
-                && !failoverConditions.primaryState().guaranteed().guaranteesNothing()
-                && failoverConditions.record().drift().durabilityRisks().isEmpty()
-                && failoverConditions.staleRecordRejection().isEmpty();
+        boolean proven = !conditions.usesFenceHook()
+                && !conditions.primaryState().guaranteed().guaranteesNothing()
+                && conditions.record().drift().durabilityRisks().isEmpty()
+                && conditions.staleRecordRejection().isEmpty();
         return proven ? DataLoss.NONE : DataLoss.UNKNOWN;
     }
 
@@ -199,7 +196,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
                 "the most recent writes could be lost"
                         + candidate
                                 .map(node -> " (" + node + " is "
-                                        + new CandidateSelector(failoverConditions)
+                                        + new CandidateSelector(conditions)
                                                 .lagBytes(node)
                                                 .orElse(0) + " bytes behind)")
                                 .orElse("");

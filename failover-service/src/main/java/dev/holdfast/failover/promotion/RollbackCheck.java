@@ -16,7 +16,7 @@ import java.util.Optional;
  * checked before the primary starts: a standby that is ahead within the same WAL segment would connect and overwrite
  * its own copy of that segment.
  */
-record RollbackCheck(FailoverConditions failoverConditions) {
+record RollbackCheck(FailoverConditions conditions) {
 
     /**
      * Returns whether the primary must stay down until more standbys have reported their WAL positions. It could not
@@ -24,17 +24,15 @@ record RollbackCheck(FailoverConditions failoverConditions) {
      */
     boolean mustWait() {
         List<Optional<AgentReport>> possible = standbys().stream()
-                .map(failoverConditions::freshReport)
+                .map(conditions::freshReport)
                 .filter(report -> report.map(this::mayReportPosition).orElse(true))
                 .toList();
         long known = possible.stream()
                 .flatMap(Optional::stream)
                 .filter(report -> report.postgres() == AgentReport.Postgres.RUNNING)
                 .count();
-        return !failoverConditions.isDeclaredAsync()
-                && known
-                        < Math.min(
-                                failoverConditions.primaryState().guaranteed().required(), possible.size());
+        return !conditions.isDeclaredAsync()
+                && known < Math.min(conditions.primaryState().guaranteed().required(), possible.size());
     }
 
     /**
@@ -46,21 +44,18 @@ record RollbackCheck(FailoverConditions failoverConditions) {
             case RUNNING -> true;
             case ABSENT, FENCED -> false;
             case STOPPED, CRASHED, STARTING, UP ->
-                report.clock()
-                                .reading()
-                                .compareTo(failoverConditions.policy().timing().start())
-                        < 0;
+                report.clock().reading().compareTo(conditions.policy().timing().start()) < 0;
         };
     }
 
     /** Returns the highest position that a synchronous standby has flushed on the primary's timeline, if any. */
     Optional<WalPosition> minimumPosition() {
         return standbys().stream()
-                .flatMap(node -> failoverConditions.freshReport(node).stream())
+                .flatMap(node -> conditions.freshReport(node).stream())
                 .filter(AgentReport::isConsistentStandby)
                 .map(AgentReport::position)
                 .filter(position ->
-                        position.timeline() == failoverConditions.primaryState().timeline())
+                        position.timeline() == conditions.primaryState().timeline())
                 .max(Comparator.comparing(WalPosition::flushed));
     }
 
@@ -69,20 +64,20 @@ record RollbackCheck(FailoverConditions failoverConditions) {
      * them was rolled back, so fencing by quorum proves nothing. Relies on the primary's last report to this controller.
      */
     Optional<String> missingOnStandbys() {
-        SyncQuorum guaranteed = failoverConditions.primaryState().guaranteed();
+        SyncQuorum guaranteed = conditions.primaryState().guaranteed();
         List<WalPosition> detached = standbys().stream()
-                .map(failoverConditions.detachedPositions()::get)
+                .map(conditions.detachedPositions()::get)
                 .filter(Objects::nonNull)
                 .toList();
         if (guaranteed.guaranteesNothing()
-                || detached.size() < failoverConditions.rules().requiredDetachCount(guaranteed)) {
+                || detached.size() < conditions.rules().requiredDetachCount(guaranteed)) {
             return Optional.empty();
         }
-        return failoverConditions
-                .latestReport(failoverConditions.primary())
+        return conditions
+                .latestReport(conditions.primary())
                 .flatMap(report -> report.conditions().confirmed())
-                .filter(confirmed -> confirmed.timeline()
-                        == failoverConditions.primaryState().timeline())
+                .filter(confirmed ->
+                        confirmed.timeline() == conditions.primaryState().timeline())
                 .map(WalPosition::flushed)
                 .filter(confirmed -> detached.stream()
                         .allMatch(position -> position.flushed().isBefore(confirmed)))
@@ -92,12 +87,12 @@ record RollbackCheck(FailoverConditions failoverConditions) {
 
     /** The timeline of an unconfirmed primary is unknown, and so is the history of a node that awaits a clone. */
     private List<NodeId> standbys() {
-        SyncQuorum guaranteed = failoverConditions.primaryState().confirmed()
-                ? failoverConditions.primaryState().guaranteed()
+        SyncQuorum guaranteed = conditions.primaryState().confirmed()
+                ? conditions.primaryState().guaranteed()
                 : SyncQuorum.NONE;
-        return failoverConditions.otherNodes().stream()
+        return conditions.otherNodes().stream()
                 .filter(guaranteed.standbys()::contains)
-                .filter(node -> !failoverConditions.record().pendingReinit().contains(node))
+                .filter(node -> !conditions.record().pendingReinit().contains(node))
                 .toList();
     }
 }

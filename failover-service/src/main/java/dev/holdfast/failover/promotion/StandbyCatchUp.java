@@ -17,19 +17,17 @@ import java.util.Optional;
  * happens if the most advanced standby is ineligible or an operator chose another target. Both have already detached
  * from the old primary and do not follow it again in this epoch, so the fencing proof stays valid during the catch-up.
  */
-record StandbyCatchUp(FailoverConditions failoverConditions) {
+record StandbyCatchUp(FailoverConditions conditions) {
 
     /** Returns the record with the updated catch-up state. */
     PrimaryRecord advance(List<FailoverEvent> events) {
-        PrimaryRecord record = failoverConditions.record();
+        PrimaryRecord record = conditions.record();
         Optional<CatchingUp> next = nextCatchUp();
-        if (next.isEmpty() || next.equals(failoverConditions.currentCatchUp())) {
+        if (next.isEmpty() || next.equals(conditions.currentCatchUp())) {
             return record;
         }
         events.add(new FailoverEvent(
-                EventType.STANDBY_CATCHING_UP,
-                describe(next.get()),
-                FailoverDecider.evidence(failoverConditions.snapshot())));
+                EventType.STANDBY_CATCHING_UP, describe(next.get()), FailoverDecider.evidence(conditions.snapshot())));
         return record.with(record.activeFailover().map(activeFailover -> activeFailover.withCatchingUp(next)));
     }
 
@@ -43,38 +41,35 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
 
     /** Returns the next command for a standby that must detach from the old primary; empty if none is needed. */
     Optional<NodeCommand> detachOrFollowCommand(NodeId node) {
-        Optional<NodeId> source = failoverConditions
+        Optional<NodeId> source = conditions
                 .currentCatchUp()
                 .filter(current -> current.node().equals(node))
                 .flatMap(CatchingUp::source);
         if (source.isPresent()) {
-            boolean following = failoverConditions
+            boolean following = conditions
                     .freshReportInEpoch(node)
                     .flatMap(AgentReport::upstream)
                     .equals(source);
             return following
                     ? Optional.empty()
-                    : Optional.of(new NodeCommand.Follow(
-                            node, failoverConditions.record().fencingToken(), source.get()));
+                    : Optional.of(
+                            new NodeCommand.Follow(node, conditions.record().fencingToken(), source.get()));
         }
-        return failoverConditions
-                        .latestReport(node)
-                        .filter(failoverConditions::isDetached)
-                        .isPresent()
+        return conditions.latestReport(node).filter(conditions::isDetached).isPresent()
                 ? Optional.empty()
                 : Optional.of(new NodeCommand.Detach(
                         node,
-                        failoverConditions.record().fencingToken(),
-                        failoverConditions.primaryState().guaranteedAfterPromoting(node)));
+                        conditions.record().fencingToken(),
+                        conditions.primaryState().guaranteedAfterPromoting(node)));
     }
 
     private Optional<CatchingUp> nextCatchUp() {
-        Optional<CatchingUp> current = failoverConditions.currentCatchUp();
-        if (failoverConditions.lacksQuorumGuarantee()) {
+        Optional<CatchingUp> current = conditions.currentCatchUp();
+        if (conditions.lacksQuorumGuarantee()) {
             return current;
         }
         // If data loss is allowed, the standby is promoted at the timeout and must be detached by then.
-        boolean mustDetach = failoverConditions.isDataLossAllowed() && hasUsedFenceTimeoutFraction(2);
+        boolean mustDetach = conditions.isDataLossAllowed() && hasUsedFenceTimeoutFraction(2);
         if (mustDetach || current.filter(this::hasCaughtUp).isPresent()) {
             return current.map(CatchingUp::withoutSource);
         }
@@ -82,7 +77,7 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
     }
 
     private boolean hasCaughtUp(CatchingUp current) {
-        return failoverConditions
+        return conditions
                 .freshReport(current.node())
                 .filter(AgentReport::isConsistentStandby)
                 .filter(report -> !report.position().flushed().isBefore(current.end()))
@@ -90,8 +85,8 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
     }
 
     private boolean canContinue(CatchingUp current) {
-        return failoverConditions.freshReport(current.node()).isPresent()
-                && current.source().flatMap(failoverConditions::freshReport).isPresent();
+        return conditions.freshReport(current.node()).isPresent()
+                && current.source().flatMap(conditions::freshReport).isPresent();
     }
 
     /**
@@ -99,43 +94,37 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
      * limited in case one cannot detach.
      */
     private Optional<CatchingUp> chooseCatchUp() {
-        List<NodeId> ready = failoverConditions.readyStandbys();
+        List<NodeId> ready = conditions.readyStandbys();
         List<NodeId> detached = ready.stream().filter(this::hasDetached).toList();
         if (detached.size() < ready.size() && !hasUsedFenceTimeoutFraction(4)) {
             return Optional.empty();
         }
-        CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
-        return candidateSelector
-                .bestCandidate(candidateSelector.upToDateStandbys())
-                .flatMap(source -> {
-                    WalPosition end = candidateSelector.walPosition(source);
-                    return candidateSelector
-                            .bestCandidate(detached.stream()
-                                    .filter(failoverConditions::isEligible)
-                                    .filter(node -> canCatchUpTo(end, candidateSelector.walPosition(node)))
-                                    .toList())
-                            .map(node -> new CatchingUp(node, Optional.of(source), end.flushed()));
-                });
+        CandidateSelector selector = new CandidateSelector(conditions);
+        return selector.bestCandidate(selector.upToDateStandbys()).flatMap(source -> {
+            WalPosition end = selector.walPosition(source);
+            return selector.bestCandidate(detached.stream()
+                            .filter(conditions::isEligible)
+                            .filter(node -> canCatchUpTo(end, selector.walPosition(node)))
+                            .toList())
+                    .map(node -> new CatchingUp(node, Optional.of(source), end.flushed()));
+        });
     }
 
     private boolean hasDetached(NodeId node) {
-        return failoverConditions
-                        .latestReport(node)
-                        .filter(failoverConditions::isDetached)
-                        .isPresent()
-                || failoverConditions.currentCatchUp().map(CatchingUp::node).equals(Optional.of(node));
+        return conditions.latestReport(node).filter(conditions::isDetached).isPresent()
+                || conditions.currentCatchUp().map(CatchingUp::node).equals(Optional.of(node));
     }
 
     /** Agents let a standby follow another standby only on the same timeline. */
     private boolean canCatchUpTo(WalPosition end, WalPosition position) {
         return position.timeline() == end.timeline()
                 && position.flushed().isBefore(end.flushed())
-                && failoverConditions.primaryState().isOnHistory(position);
+                && conditions.primaryState().isOnHistory(position);
     }
 
     /** Returns whether {@code 1/divisor} of the fence timeout has elapsed. */
     private boolean hasUsedFenceTimeoutFraction(int divisor) {
-        Duration fenceTimeout = failoverConditions.policy().timing().fence();
-        return failoverConditions.hasPhaseLasted(fenceTimeout.dividedBy(divisor));
+        Duration fenceTimeout = conditions.policy().timing().fence();
+        return conditions.hasPhaseLasted(fenceTimeout.dividedBy(divisor));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.failover.promotion;
 
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState;
@@ -14,14 +15,14 @@ import java.util.Optional;
  * stops, so in quorum durability as much as possible is done beforehand. The candidate gets the settings of a primary,
  * and standbys that the primary does not need are repointed to the candidate so that they switch timelines with it.
  */
-record SwitchoverPreparation(FailoverConditions failoverConditions) {
+record SwitchoverPreparation(FailoverConditions conditions) {
 
     List<NodeCommand> commands() {
-        List<NodeId> targets = new CandidateSelector(failoverConditions).switchoverCandidates();
-        if (failoverConditions.primaryFinalPosition().isPresent()) {
+        List<NodeId> targets = new CandidateSelector(conditions).switchoverCandidates();
+        if (conditions.primaryFinalPosition().isPresent()) {
             return commandsAfterCleanShutdown(targets);
         }
-        return canPrepareCandidate() && failoverConditions.isFenced(failoverConditions.primary())
+        return canPrepareCandidate() && conditions.isFenced(conditions.primary())
                 ? commandsAfterUncleanShutdown()
                 : commandsBeforeShutdown(targets);
     }
@@ -32,27 +33,27 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
      * first waits for a report from every standby.
      */
     boolean hasFailed() {
-        boolean primaryStopped = failoverConditions.isSwitchover()
-                && failoverConditions.reliesOnLease()
-                && failoverConditions.primaryState().confirmed()
-                && failoverConditions.isFenced(failoverConditions.primary());
-        if (!primaryStopped || failoverConditions.primaryFinalPosition().isEmpty()) {
+        boolean primaryStopped = conditions.isSwitchover()
+                && conditions.reliesOnLease()
+                && conditions.primaryState().confirmed()
+                && conditions.isFenced(conditions.primary());
+        if (!primaryStopped || conditions.primaryFinalPosition().isEmpty()) {
             return primaryStopped;
         }
-        CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
-        return candidateSelector.provenCandidate().isEmpty()
-                && candidateSelector.switchoverCandidates().isEmpty()
-                && failoverConditions.otherNodes().stream()
-                        .allMatch(node -> failoverConditions.latestReport(node).isPresent());
+        CandidateSelector selector = new CandidateSelector(conditions);
+        return selector.provenCandidate().isEmpty()
+                && selector.switchoverCandidates().isEmpty()
+                && conditions.otherNodes().stream()
+                        .allMatch(node -> conditions.latestReport(node).isPresent());
     }
 
     private FencingToken fencingToken() {
-        return failoverConditions.record().fencingToken();
+        return conditions.record().fencingToken();
     }
 
     /** A candidate cannot be prepared in advance if a lease or a hook determines which node may be the primary. */
     private boolean canPrepareCandidate() {
-        return !failoverConditions.lacksQuorumGuarantee() && !failoverConditions.isDeclaredAsync();
+        return !conditions.lacksQuorumGuarantee() && !conditions.isDeclaredAsync();
     }
 
     /**
@@ -61,8 +62,8 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
      * one has every acknowledged write.
      */
     private List<NodeCommand> commandsAfterCleanShutdown(List<NodeId> targets) {
-        boolean isLate = failoverConditions.hasPhaseLasted(
-                failoverConditions.policy().timing().fence().dividedBy(2));
+        boolean isLate =
+                conditions.hasPhaseLasted(conditions.policy().timing().fence().dividedBy(2));
         if (isLate || targets.stream().limit(1).anyMatch(this::lacksFinalWal)) {
             return targets.stream().map(this::detachCommand).toList();
         }
@@ -77,8 +78,8 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
      * standbys are detached, including ineligible ones, because together they prove which writes were acknowledged.
      */
     private List<NodeCommand> commandsAfterUncleanShutdown() {
-        StandbyCatchUp standbyCatchUp = new StandbyCatchUp(failoverConditions);
-        return failoverConditions.readyStandbys().stream()
+        StandbyCatchUp standbyCatchUp = new StandbyCatchUp(conditions);
+        return conditions.readyStandbys().stream()
                 .flatMap(node -> standbyCatchUp.detachOrFollowCommand(node).stream())
                 .toList();
     }
@@ -86,10 +87,10 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
     /** Considers only a report from after the primary stopped. */
     private boolean lacksFinalWal(NodeId candidate) {
         AgentReport primaryReport =
-                failoverConditions.latestReport(failoverConditions.primary()).orElseThrow();
-        return failoverConditions
+                conditions.latestReport(conditions.primary()).orElseThrow();
+        return conditions
                 .latestReport(candidate)
-                .filter(failoverConditions::isPrepared)
+                .filter(conditions::isPrepared)
                 .filter(report -> report.age().compareTo(primaryReport.age()) < 0)
                 .filter(report -> report.position()
                         .flushed()
@@ -102,9 +103,9 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
         boolean mayStop = !canPrepareCandidate();
         if (canPrepareCandidate() && !targets.isEmpty()) {
             NodeId candidate = targets.getFirst();
-            boolean isPrepared = failoverConditions
+            boolean isPrepared = conditions
                     .latestReport(candidate)
-                    .filter(failoverConditions::isPrepared)
+                    .filter(conditions::isPrepared)
                     .isPresent();
             if (!isPrepared) {
                 commands.add(prepareCommand(candidate));
@@ -115,27 +116,25 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
             toRepoint.forEach(node -> commands.add(new NodeCommand.Follow(node, fencingToken(), candidate)));
             mayStop = isPrepared && (toRepoint.isEmpty() || isTimeToStop());
         }
-        if (mayStop && !failoverConditions.isFenced(failoverConditions.primary())) {
-            commands.add(
-                    new NodeCommand.Fence(failoverConditions.primary(), fencingToken(), NodeCommand.ShutdownMode.FAST));
+        if (mayStop && !conditions.isFenced(conditions.primary())) {
+            commands.add(new NodeCommand.Fence(conditions.primary(), fencingToken(), ShutdownMode.FAST));
         }
         return commands;
     }
 
     private NodeCommand prepareCommand(NodeId node) {
         return new NodeCommand.Prepare(
-                node, fencingToken(), failoverConditions.primaryState().guaranteedAfterPromoting(node));
+                node, fencingToken(), conditions.primaryState().guaranteedAfterPromoting(node));
     }
 
     private NodeCommand detachCommand(NodeId node) {
         return new NodeCommand.Detach(
-                node, fencingToken(), failoverConditions.primaryState().guaranteedAfterPromoting(node));
+                node, fencingToken(), conditions.primaryState().guaranteedAfterPromoting(node));
     }
 
     /** Standbys that have not been repointed by then are repointed after the promotion. */
     private boolean isTimeToStop() {
-        return failoverConditions.hasPhaseLasted(
-                failoverConditions.policy().timing().fence().dividedBy(4));
+        return conditions.hasPhaseLasted(conditions.policy().timing().fence().dividedBy(4));
     }
 
     /**
@@ -143,18 +142,18 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
      * the candidate's next timeline ID, because then only standbys that were observed as detached may follow.
      */
     private List<NodeId> surplusStandbys(NodeId candidate) {
-        PrimaryState primaryState = failoverConditions.primaryState();
+        PrimaryState primaryState = conditions.primaryState();
         if (primaryState.highestTimeline() > primaryState.timeline()) {
             return List.of();
         }
-        return failoverConditions.readyStandbys().stream()
+        return conditions.readyStandbys().stream()
                 .filter(node -> !node.equals(candidate))
                 .skip(Math.max(0, primaryState.desired().required() - 1))
                 .toList();
     }
 
     private boolean isFollowing(NodeId node, NodeId upstream) {
-        Optional<NodeId> from = failoverConditions.freshReportInEpoch(node).flatMap(AgentReport::upstream);
+        Optional<NodeId> from = conditions.freshReportInEpoch(node).flatMap(AgentReport::upstream);
         return from.filter(upstream::equals).isPresent();
     }
 }

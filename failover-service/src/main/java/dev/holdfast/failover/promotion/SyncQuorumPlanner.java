@@ -19,19 +19,18 @@ import java.util.Set;
  * It is strengthened only after the stronger settings are in effect throughout the primary, and all writes acknowledged
  * under the old settings have reached enough standbys of the new ones.
  */
-record SyncQuorumPlanner(FailoverConditions failoverConditions) {
+record SyncQuorumPlanner(FailoverConditions conditions) {
 
     /** Returns the state after the next step toward the desired quorum; the same state if nothing has to change. */
     PrimaryState nextPrimaryState() {
-        PrimaryState primaryState = failoverConditions.primaryState();
-        Optional<AgentReport> primary = failoverConditions
-                .freshReportInEpoch(failoverConditions.primary())
-                .filter(AgentReport::isPrimary);
+        PrimaryState primaryState = conditions.primaryState();
+        Optional<AgentReport> primary =
+                conditions.freshReportInEpoch(conditions.primary()).filter(AgentReport::isPrimary);
         if (primary.isEmpty() || primary.get().sender().isEmpty() || !primaryState.confirmed()) {
             return primaryState;
         }
         if (!primaryState.guaranteed().equals(primaryState.desired())
-                && failoverConditions.rules().canGuaranteeDesiredQuorum(primaryState, primary.get())) {
+                && conditions.rules().canGuaranteeDesiredQuorum(primaryState, primary.get())) {
             return primaryState.withSettings(
                     primaryState.desired(), primaryState.desired(), primaryState.desiredSinceStep());
         }
@@ -48,38 +47,36 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
         if (next.equals(primaryState.desired())) {
             return primaryState;
         }
-        SyncQuorum guaranteed = failoverConditions.rules().guaranteeDuringChange(next, primaryState.guaranteed());
+        SyncQuorum guaranteed = conditions.rules().guaranteeDuringChange(next, primaryState.guaranteed());
         return primaryState.withSettings(
-                guaranteed, next, failoverConditions.record().fencingToken().step() + 1);
+                guaranteed, next, conditions.record().fencingToken().step() + 1);
     }
 
     /** Returns why the primary cannot be configured to acknowledge commits without a standby. */
     Optional<Rejection> degradeRejection() {
-        if (failoverConditions.record().phase() == FailoverPhase.FENCING
-                || !failoverConditions.primaryState().confirmed()) {
-            return OperatorRequestValidator.inProgressRejection(failoverConditions);
+        if (conditions.record().phase() == FailoverPhase.FENCING
+                || !conditions.primaryState().confirmed()) {
+            return OperatorRequestValidator.inProgressRejection(conditions);
         }
-        if (failoverConditions.freshReport(failoverConditions.primary()).isEmpty()) {
+        if (conditions.freshReport(conditions.primary()).isEmpty()) {
             return Optional.of(new Rejection(
                     Rejection.Code.AGENT_UNREACHABLE,
-                    "the agent of the primary " + failoverConditions.primary() + " is unreachable"));
+                    "the agent of the primary " + conditions.primary() + " is unreachable"));
         }
         // Degrading gives up the proof that a lossless failover and the rollback check need.
         return senderReport().isPresent()
-                        && failoverConditions
-                                .writesStalledFor(failoverConditions.primary())
-                                .isEmpty()
+                        && conditions.writesStalledFor(conditions.primary()).isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new Rejection(
                                 Rejection.Code.PRIMARY_UNHEALTHY,
-                                failoverConditions.primary()
+                                conditions.primary()
                                         + " is not running as the primary with its synchronous settings in effect, or cannot write"));
     }
 
     /** Returns whether commits wait because too few synchronous standbys are connected to the primary. */
     boolean lacksStandbys() {
-        SyncQuorum desired = failoverConditions.primaryState().desired();
+        SyncQuorum desired = conditions.primaryState().desired();
         return senderReport()
                 .filter(sender -> desired.standbys().stream()
                                 .filter(sender.flushed()::containsKey)
@@ -89,8 +86,8 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
     }
 
     private Optional<Sender> senderReport() {
-        return failoverConditions
-                .freshReportInEpoch(failoverConditions.primary())
+        return conditions
+                .freshReportInEpoch(conditions.primary())
                 .filter(AgentReport::isPrimary)
                 .flatMap(AgentReport::sender);
     }
@@ -100,26 +97,25 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
      * automatic failover.
      */
     PrimaryState degradedPrimaryState() {
-        return failoverConditions
+        return conditions
                 .primaryState()
                 .withSettings(
                         SyncQuorum.NONE,
                         SyncQuorum.NONE,
-                        failoverConditions.record().fencingToken().step() + 1);
+                        conditions.record().fencingToken().step() + 1);
     }
 
     /** After a promotion, running standbys get time to connect. */
     private boolean degradesAutomatically() {
-        return failoverConditions.policy().onStandbyLoss() == OnStandbyLoss.DEGRADE
-                && (failoverConditions.hasPhaseLasted(
-                                failoverConditions.policy().timing().promote())
-                        || (!failoverConditions.isSwitchover()
-                                && failoverConditions.otherNodes().stream().allMatch(this::isOutOfQuorum)));
+        return conditions.policy().onStandbyLoss() == OnStandbyLoss.DEGRADE
+                && (conditions.hasPhaseLasted(conditions.policy().timing().promote())
+                        || (!conditions.isSwitchover()
+                                && conditions.otherNodes().stream().allMatch(this::isOutOfQuorum)));
     }
 
     private boolean isOutOfQuorum(NodeId node) {
-        return failoverConditions.isDelayed(node)
-                || failoverConditions
+        return conditions.isDelayed(node)
+                || conditions
                         .freshReport(node)
                         .filter(report -> !report.isDown())
                         .isEmpty();
@@ -127,54 +123,49 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
 
     /** Without a connected standby the settings stay and commits wait, unless the policy is to degrade. */
     private SyncQuorum desiredQuorum(Sender sender) {
-        boolean hasNoSyncStandbys = failoverConditions.primaryState().desired().guaranteesNothing();
-        boolean leased = failoverConditions
+        boolean hasNoSyncStandbys = conditions.primaryState().desired().guaranteesNothing();
+        boolean leased = conditions
                 .primaryState()
                 .lease()
                 .filter(PrimaryState.Lease::acquired)
                 .isPresent();
-        if (failoverConditions.usesFenceHook()
-                || (failoverConditions.isDeclaredAsync() && (leased || hasNoSyncStandbys))) {
+        if (conditions.usesFenceHook() || (conditions.isDeclaredAsync() && (leased || hasNoSyncStandbys))) {
             return SyncQuorum.NONE;
         }
         Set<NodeId> healthy = new HashSet<>();
-        for (NodeId node : failoverConditions.otherNodes()) {
-            boolean isMember =
-                    failoverConditions.primaryState().desired().standbys().contains(node);
+        for (NodeId node : conditions.otherNodes()) {
+            boolean isMember = conditions.primaryState().desired().standbys().contains(node);
             Lsn flushed = sender.flushed().get(node);
             boolean caughtUp = isMember || (flushed != null && !flushed.isBefore(sender.since()));
             if (flushed != null
                     && caughtUp
-                    && !failoverConditions.isDelayed(node)
-                    && !failoverConditions.record().pendingReinit().contains(node)) {
+                    && !conditions.isDelayed(node)
+                    && !conditions.record().pendingReinit().contains(node)) {
                 healthy.add(node);
             }
         }
         if (healthy.isEmpty()) {
             return degradesAutomatically()
                     ? SyncQuorum.NONE
-                    : failoverConditions.primaryState().desired();
+                    : conditions.primaryState().desired();
         }
-        int required = Math.min(failoverConditions.policy().synchronousStandbys(), healthy.size());
-        if (required == failoverConditions.policy().synchronousStandbys()) {
+        int required = Math.min(conditions.policy().synchronousStandbys(), healthy.size());
+        if (required == conditions.policy().synchronousStandbys()) {
             returningFormerPrimary().ifPresent(healthy::add);
         }
         return new SyncQuorum(required, healthy);
     }
 
-    /**
-     * Keeps the former primary of a switchover in the quorum, because it returns too soon to justify changing the
-     * settings.
-     */
+    /** Keeps the former primary of a switchover in the quorum, because it returns too soon to justify a change. */
     private Optional<NodeId> returningFormerPrimary() {
-        return failoverConditions
+        return conditions
                 .record()
                 .activeFailover()
                 .filter(failover -> failover.kind() == ActiveFailover.Kind.SWITCHOVER)
                 .map(ActiveFailover::formerPrimary)
-                .filter(failoverConditions.primaryState().desired().standbys()::contains)
-                .filter(node -> failoverConditions.freshReport(node).isPresent())
-                .filter(node -> !failoverConditions.hasPhaseLasted(
-                        failoverConditions.policy().timing().promote()));
+                .filter(conditions.primaryState().desired().standbys()::contains)
+                .filter(node -> conditions.freshReport(node).isPresent())
+                .filter(node ->
+                        !conditions.hasPhaseLasted(conditions.policy().timing().promote()));
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 
 /** The change that a transition makes to the record, in addition to the phase. */
 enum TransitionAction {
-    NONE("", failoverConditions -> failoverConditions),
+    NONE("", conditions -> conditions),
     START("increments the epoch", TransitionAction::start),
     RETRY("increments the epoch", TransitionAction::retryFailover),
     DESIGNATE("designates the candidate and transfers the quorum settings to it", TransitionAction::designatePrimary),
@@ -46,27 +46,27 @@ enum TransitionAction {
         return description;
     }
 
-    PrimaryRecord apply(FailoverConditions failoverConditions) {
-        return change.apply(failoverConditions).record();
+    PrimaryRecord apply(FailoverConditions conditions) {
+        return change.apply(conditions).record();
     }
 
-    private static FailoverConditions start(FailoverConditions failoverConditions) {
-        PrimaryRecord record = failoverConditions.record();
-        ActiveFailover activeFailover = failoverConditions
+    private static FailoverConditions start(FailoverConditions conditions) {
+        PrimaryRecord record = conditions.record();
+        ActiveFailover activeFailover = conditions
                 .snapshot()
                 .request()
-                .map(request -> manualFailover(failoverConditions, request))
-                .orElseGet(() -> automaticFailover(failoverConditions));
-        return failoverConditions.with(withNextEpoch(record).with(Optional.of(activeFailover)));
+                .map(request -> manualFailover(conditions, request))
+                .orElseGet(() -> automaticFailover(conditions));
+        return conditions.with(withNextEpoch(record).with(Optional.of(activeFailover)));
     }
 
-    private static ActiveFailover manualFailover(FailoverConditions failoverConditions, OperatorRequest request) {
+    private static ActiveFailover manualFailover(FailoverConditions conditions, OperatorRequest request) {
         return switch (request) {
             case Failover failover ->
                 new ActiveFailover(
                         ActiveFailover.Kind.MANUAL_FAILOVER,
-                        failoverConditions.primary(),
-                        failoverConditions.snapshot().now(),
+                        conditions.primary(),
+                        conditions.snapshot().now(),
                         describeCause(failover.operator(), failover.reason()),
                         failover.target(),
                         failover.allowDataLoss() ? Optional.of(failover.reason()) : Optional.empty(),
@@ -74,17 +74,17 @@ enum TransitionAction {
             case Switchover switchover ->
                 new ActiveFailover(
                         ActiveFailover.Kind.SWITCHOVER,
-                        failoverConditions.primary(),
-                        failoverConditions.snapshot().now(),
+                        conditions.primary(),
+                        conditions.snapshot().now(),
                         describeCause(switchover.operator(), switchover.reason()),
                         switchover.target(),
                         Optional.empty(),
                         Optional.empty());
-            case OperatorRequest.Cancel ignored -> automaticFailover(failoverConditions);
-            case OperatorRequest.AcknowledgeFlapping ignored -> automaticFailover(failoverConditions);
-            case OperatorRequest.Reinitialize ignored -> automaticFailover(failoverConditions);
-            case OperatorRequest.Restart ignored -> automaticFailover(failoverConditions);
-            case OperatorRequest.Degrade ignored -> automaticFailover(failoverConditions);
+            case OperatorRequest.Cancel _ -> automaticFailover(conditions);
+            case OperatorRequest.AcknowledgeFlapping _ -> automaticFailover(conditions);
+            case OperatorRequest.Reinitialize _ -> automaticFailover(conditions);
+            case OperatorRequest.Restart _ -> automaticFailover(conditions);
+            case OperatorRequest.Degrade _ -> automaticFailover(conditions);
         };
     }
 
@@ -92,35 +92,35 @@ enum TransitionAction {
         return "requested by " + operator + (reason.isBlank() ? "" : ": " + reason);
     }
 
-    private static ActiveFailover automaticFailover(FailoverConditions failoverConditions) {
+    private static ActiveFailover automaticFailover(FailoverConditions conditions) {
         return new ActiveFailover(
                 ActiveFailover.Kind.AUTOMATIC_FAILOVER,
-                failoverConditions.primary(),
-                failoverConditions.snapshot().now(),
-                describeCause(failoverConditions),
+                conditions.primary(),
+                conditions.snapshot().now(),
+                describeCause(conditions),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private static String describeCause(FailoverConditions failoverConditions) {
-        Optional<Duration> stalled = failoverConditions.writesStalledFor(failoverConditions.primary());
+    private static String describeCause(FailoverConditions conditions) {
+        Optional<Duration> stalled = conditions.writesStalledFor(conditions.primary());
         if (stalled.isPresent()) {
-            return "the storage of " + failoverConditions.primary() + " has completed no write for "
+            return "the storage of " + conditions.primary() + " has completed no write for "
                     + stalled.get().toSeconds() + " s";
         }
-        if (failoverConditions.isPrimaryCrashed()) {
-            return "PostgreSQL exited on " + failoverConditions.primary();
+        if (conditions.isPrimaryCrashed()) {
+            return "PostgreSQL exited on " + conditions.primary();
         }
-        return failoverConditions.snapshot().verdict() != HealthStatus.UNHEALTHY && failoverConditions.isPrimaryStuck()
-                ? "PostgreSQL exceeded its start timeout on " + failoverConditions.primary()
-                : "the observers report " + failoverConditions.primary() + " as "
-                        + failoverConditions.snapshot().verdict();
+        return conditions.snapshot().verdict() != HealthStatus.UNHEALTHY && conditions.isPrimaryStuck()
+                ? "PostgreSQL exceeded its start timeout on " + conditions.primary()
+                : "the observers report " + conditions.primary() + " as "
+                        + conditions.snapshot().verdict();
     }
 
-    private static FailoverConditions retryFailover(FailoverConditions failoverConditions) {
-        PrimaryRecord record = failoverConditions.record();
-        return failoverConditions.with(withNextEpoch(record)
+    private static FailoverConditions retryFailover(FailoverConditions conditions) {
+        PrimaryRecord record = conditions.record();
+        return conditions.with(withNextEpoch(record)
                 .with(record.activeFailover()
                         .map(activeFailover -> activeFailover.withFailedCandidate(
                                 record.primaryState().primary()))));
@@ -134,32 +134,30 @@ enum TransitionAction {
                         record.fencingToken().epoch() + 1, record.fencingToken().step()));
     }
 
-    private static FailoverConditions designatePrimary(FailoverConditions failoverConditions) {
-        CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
-        Optional<NodeId> proven = candidateSelector.provenCandidate();
-        NodeId candidate = proven.or(candidateSelector::forcedCandidate).orElseThrow();
-        PrimaryRecord record =
-                failoverConditions.record().with(new DriftTracker(failoverConditions).statusAtPromotion());
-        PrimaryState primaryState = candidateSelector.primaryStateFor(candidate);
+    private static FailoverConditions designatePrimary(FailoverConditions conditions) {
+        CandidateSelector selector = new CandidateSelector(conditions);
+        Optional<NodeId> proven = selector.provenCandidate();
+        NodeId candidate = proven.or(selector::forcedCandidate).orElseThrow();
+        PrimaryRecord record = conditions.record().with(new DriftTracker(conditions).statusAtPromotion());
+        PrimaryState primaryState = selector.primaryStateFor(candidate);
         SyncQuorum settings;
         SyncQuorum guaranteed;
-        if (failoverConditions.isDeclaredAsync() || failoverConditions.usesFenceHook()) {
+        if (conditions.isDeclaredAsync() || conditions.usesFenceHook()) {
             settings = SyncQuorum.NONE;
             guaranteed = SyncQuorum.NONE;
-        } else if (proven.isPresent() && !failoverConditions.reliesOnLease()) {
+        } else if (proven.isPresent() && !conditions.reliesOnLease()) {
             settings = primaryState.guaranteedAfterPromoting(candidate);
             guaranteed = settings;
         } else {
             Set<NodeId> others = new HashSet<>();
-            failoverConditions.snapshot().members().forEach(member -> others.add(member.id()));
+            conditions.snapshot().members().forEach(member -> others.add(member.id()));
             others.remove(candidate);
             settings = new SyncQuorum(Math.min(1, others.size()), others);
             // Nothing is guaranteed until enough standbys have caught up with the promoted node.
             guaranteed = SyncQuorum.NONE;
         }
-        WalPosition from =
-                failoverConditions.latestReport(candidate).orElseThrow().position();
-        FailoverConditions next = failoverConditions.with(record.withFailovers(recentFailovers(failoverConditions))
+        WalPosition from = conditions.latestReport(candidate).orElseThrow().position();
+        FailoverConditions next = conditions.with(record.withFailovers(recentFailovers(conditions))
                 .with(primaryState
                         .designatePrimary(
                                 candidate,
@@ -167,31 +165,28 @@ enum TransitionAction {
                                 settings,
                                 guaranteed,
                                 record.fencingToken().step() + 1)
-                        .withLease(PrimaryLeasePolicy.candidateLease(failoverConditions))));
+                        .withLease(PrimaryLeasePolicy.candidateLease(conditions))));
         // Only the service itself can determine the data loss of a webhook cluster.
-        if (failoverConditions.usesFenceHook() || candidate.equals(primaryState.primary())) {
+        if (conditions.usesFenceHook() || candidate.equals(primaryState.primary())) {
             return next;
         }
-        boolean hasAllWal = failoverConditions
+        boolean hasAllWal = conditions
                 .primaryFinalPosition()
                 .filter(end -> !from.flushed().isBefore(end.flushed()))
                 .isPresent();
         boolean lossless = proven.isPresent()
-                && !failoverConditions.reliesOnLease()
+                && !conditions.reliesOnLease()
                 && (hasAllWal || record.drift().durabilityRisks().isEmpty());
         return next.with(DataLossTracker.withPendingCheck(next.record(), primaryState.primary(), lossless));
     }
 
-    /**
-     * Adds this failover to the flapping window if it is automatic. A retry with another candidate is not counted
-     * again.
-     */
-    private static List<Instant> recentFailovers(FailoverConditions failoverConditions) {
-        PrimaryRecord record = failoverConditions.record();
-        Instant now = failoverConditions.snapshot().now();
+    /** Adds an automatic failover to the flapping window. A retry with another candidate does not count. */
+    private static List<Instant> recentFailovers(FailoverConditions conditions) {
+        PrimaryRecord record = conditions.record();
+        Instant now = conditions.snapshot().now();
         List<Instant> failovers = new ArrayList<>(record.failovers());
         failovers.removeIf(
-                at -> !at.plus(failoverConditions.policy().flapping().window()).isAfter(now));
+                at -> !at.plus(conditions.policy().flapping().window()).isAfter(now));
         boolean automatic = record.activeFailover()
                 .filter(activeFailover -> activeFailover.kind() == ActiveFailover.Kind.AUTOMATIC_FAILOVER)
                 .isPresent();
@@ -201,19 +196,17 @@ enum TransitionAction {
         return failovers;
     }
 
-    private static FailoverConditions confirmPrimary(FailoverConditions failoverConditions) {
-        if (failoverConditions.primaryState().confirmed()) {
-            return failoverConditions;
+    private static FailoverConditions confirmPrimary(FailoverConditions conditions) {
+        if (conditions.primaryState().confirmed()) {
+            return conditions;
         }
-        AgentReport report = failoverConditions
-                .freshReportInEpoch(failoverConditions.primary())
-                .orElseThrow();
-        PrimaryRecord record = failoverConditions.record();
-        return failoverConditions.with(record.with(failoverConditions
+        AgentReport report = conditions.freshReportInEpoch(conditions.primary()).orElseThrow();
+        PrimaryRecord record = conditions.record();
+        return conditions.with(record.with(conditions
                         .primaryState()
                         .confirmed(report.position(), report.wal().forkedAt()))
                 .withPendingReinit(
-                        nodesPendingReinit(failoverConditions, report.position().timeline())));
+                        nodesPendingReinit(conditions, report.position().timeline())));
     }
 
     /**
@@ -221,15 +214,15 @@ enum TransitionAction {
      * earlier primary may have taken the same ID, only nodes that have shown in this epoch that they are on an older
      * timeline are safe. Neither PostgreSQL nor pg_rewind can distinguish the others from true followers.
      */
-    private static Set<NodeId> nodesPendingReinit(FailoverConditions failoverConditions, int timeline) {
-        Set<NodeId> next = new HashSet<>(failoverConditions.record().pendingReinit());
-        next.remove(failoverConditions.primary());
-        if (timeline <= failoverConditions.primaryState().previousHighestTimeline()
-                && failoverConditions.rules().reinitializesAmbiguousTimelines()) {
-            for (NodeId node : failoverConditions.otherNodes()) {
-                boolean isSafe = failoverConditions
+    private static Set<NodeId> nodesPendingReinit(FailoverConditions conditions, int timeline) {
+        Set<NodeId> next = new HashSet<>(conditions.record().pendingReinit());
+        next.remove(conditions.primary());
+        if (timeline <= conditions.primaryState().previousHighestTimeline()
+                && conditions.rules().reinitializesAmbiguousTimelines()) {
+            for (NodeId node : conditions.otherNodes()) {
+                boolean isSafe = conditions
                         .latestReport(node)
-                        .filter(failoverConditions::isDetached)
+                        .filter(conditions::isDetached)
                         .filter(report -> report.position().timeline() < timeline)
                         .isPresent();
                 if (!isSafe) {
@@ -241,29 +234,29 @@ enum TransitionAction {
     }
 
     /** The new epoch supersedes in-flight commands, so a primary that was about to be stopped continues. */
-    private static FailoverConditions cancelFailover(FailoverConditions failoverConditions) {
-        return abortFailover(failoverConditions.with(withNextEpoch(failoverConditions.record())));
+    private static FailoverConditions cancelFailover(FailoverConditions conditions) {
+        return abortFailover(conditions.with(withNextEpoch(conditions.record())));
     }
 
-    private static FailoverConditions abortFailover(FailoverConditions failoverConditions) {
-        Instant now = failoverConditions.snapshot().now();
-        return failoverConditions.with(failoverConditions
+    private static FailoverConditions abortFailover(FailoverConditions conditions) {
+        Instant now = conditions.snapshot().now();
+        return conditions.with(conditions
                 .record()
-                .with(withStartTimeoutReset(failoverConditions))
-                .withNotBefore(now.plus(failoverConditions.policy().timing().fence())));
+                .with(withStartTimeoutReset(conditions))
+                .withNotBefore(now.plus(conditions.policy().timing().fence())));
     }
 
     /** In async durability, a starting server was stopped at the latest when its lease expired, and must start over. */
-    private static PrimaryState withStartTimeoutReset(FailoverConditions failoverConditions) {
-        PrimaryState primaryState = failoverConditions.primaryState();
-        return failoverConditions.reliesOnLease()
+    private static PrimaryState withStartTimeoutReset(FailoverConditions conditions) {
+        PrimaryState primaryState = conditions.primaryState();
+        return conditions.reliesOnLease()
                 ? primaryState.withDownSince(primaryState
                         .downSince()
-                        .map(ignored -> failoverConditions.snapshot().now()))
+                        .map(ignored -> conditions.snapshot().now()))
                 : primaryState;
     }
 
-    private static FailoverConditions finishFailover(FailoverConditions failoverConditions) {
-        return failoverConditions.with(failoverConditions.record().with(Optional.<ActiveFailover>empty()));
+    private static FailoverConditions finishFailover(FailoverConditions conditions) {
+        return conditions.with(conditions.record().with(Optional.<ActiveFailover>empty()));
     }
 }

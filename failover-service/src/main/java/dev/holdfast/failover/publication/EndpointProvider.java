@@ -5,9 +5,7 @@ import dev.holdfast.failover.publication.decision.PublishedState;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/**
- * An external system to which the endpoints of one cluster are published. Every call has a timeout. Not thread-safe.
- */
+/** An external system to which one cluster is published. Every call has a timeout. Not thread-safe. */
 public interface EndpointProvider {
 
     /** Returns a human-readable name that uniquely identifies the provider. */
@@ -25,9 +23,6 @@ public interface EndpointProvider {
     /** Publishes the endpoints as one update. Returns false if the published state differs from {@code expected}. */
     boolean replace(PublishedState expected, DesiredEndpoints endpoints) throws PublicationException;
 
-    /**
-     * Removes everything that Holdfast has published. Returns false if the published state differs from
-     * {@code expected}.
-     */
+    /** Removes everything that Holdfast has published. Returns false if the state differs from {@code expected}. */
     boolean withdraw(PublishedState expected) throws PublicationException;
 }

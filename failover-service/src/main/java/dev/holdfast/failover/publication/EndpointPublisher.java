@@ -41,11 +41,7 @@ final class EndpointPublisher implements AutoCloseable {
     private @Nullable PublishedState cachedState;
     private long cachedAt;
 
-    /**
-     * The dependencies shared by all publishers.
-     *
-     * @param nanoClock a monotonic clock
-     */
+    /** The dependencies shared by all publishers. */
     record Context(
             ClusterStateStore store, PublicationTimings timings, LongSupplier nanoClock, PublicationMetrics metrics) {}
 
@@ -132,15 +128,12 @@ final class EndpointPublisher implements AutoCloseable {
                     .orElseGet(() -> PublicationDecision.forDesired(
                             now.endpoints(), now.content().orElseGet(published::content), published));
             switch (decision) {
-                case PublicationDecision.InEffect ignored -> {
+                case PublicationDecision.InEffect _, PublicationDecision.Retain _ -> {
                     return;
                 }
-                case PublicationDecision.Retain ignored -> {
-                    return;
-                }
-                case PublicationDecision.Replace ignored ->
+                case PublicationDecision.Replace _ ->
                     replace(provider, published, now.endpoints().orElseThrow());
-                case PublicationDecision.Withdraw ignored -> withdraw(provider, published);
+                case PublicationDecision.Withdraw _ -> withdraw(provider, published);
                 case PublicationDecision.Outdated outdated ->
                     throw new PublicationException("the published state (" + outdated.newer()
                             + ") is newer than the store's; if the store was restored or the cluster was"

@@ -180,15 +180,7 @@ final class PublicationJournal {
 
     /** Returns whether the provider's latest event of the two types has the type {@code expected}. */
     private boolean isLatest(EndpointProvider provider, EventType expected, EventType opposite) {
-        JournalFilter all = JournalFilter.ALL;
-        JournalFilter filter = new JournalFilter(
-                Set.of(expected, opposite),
-                all.region(),
-                Optional.of(cluster),
-                all.node(),
-                all.actor(),
-                all.from(),
-                all.to());
+        JournalFilter filter = JournalFilter.of(Set.of(expected, opposite), Optional.of(cluster));
         List<JournalEvent> events = store.read(view -> view.journal(filter, Optional.empty(), MAX_EVENTS_TO_READ));
         return events.stream()
                 .map(JournalEvent::entry)
@@ -198,10 +190,9 @@ final class PublicationJournal {
                 .isPresent();
     }
 
-    /** Converts the content to JSON values. */
     private static Map<String, List<String>> toJsonLists(SortedMap<String, ? extends Collection<String>> content) {
-        Map<String, List<String>> toJsonLists = new LinkedHashMap<>();
-        content.forEach((name, addresses) -> toJsonLists.put(name, new ArrayList<>(addresses)));
-        return toJsonLists;
+        Map<String, List<String>> lists = new LinkedHashMap<>();
+        content.forEach((name, addresses) -> lists.put(name, new ArrayList<>(addresses)));
+        return lists;
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.model.id.ClusterId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Locale;
 import java.util.function.DoubleSupplier;
 
 /** Publication metrics, documented in {@code docs/guides/endpoint-publication.md}. */
@@ -17,15 +18,9 @@ final class PublicationMetrics {
 
     /** The outcome of an attempt. */
     enum Outcome {
-        PUBLISHED("published"),
-        WITHDRAWN("withdrawn"),
-        FAILED("failed");
-
-        private final String tag;
-
-        Outcome(String tag) {
-            this.tag = tag;
-        }
+        PUBLISHED,
+        WITHDRAWN,
+        FAILED
     }
 
     void countUpdate(ClusterId cluster, String kind, Outcome outcome) {
@@ -34,7 +29,7 @@ final class PublicationMetrics {
                         + " withdrawn, failed")
                 .tag("cluster", cluster.value())
                 .tag("provider", kind)
-                .tag("outcome", outcome.tag)
+                .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                 .register(registry)
                 .increment();
     }

@@ -9,7 +9,7 @@ import dev.holdfast.failover.publication.decision.PublishedState;
 import dev.holdfast.failover.publication.decision.PublishedVersion;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.routing.DisabledRegions;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class PublicationQueries {
         this.providers = providers;
     }
 
-    private record DesiredState(ClusterState.ClusterSnapshot clusterSnapshot, Optional<DesiredEndpoints> endpoints) {}
+    private record DesiredState(ClusterSnapshot snapshot, Optional<DesiredEndpoints> endpoints) {}
 
     /**
      * Queries every provider without changing anything.
@@ -38,25 +38,25 @@ public final class PublicationQueries {
      */
     public PublicationView status(ClusterId cluster) {
         DesiredState desiredState = store.read(view -> {
-            ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster)
+            ClusterSnapshot snapshot = view.clusterSnapshot(cluster)
                     .orElseThrow(() -> new ProblemException(
                             ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
             Optional<DesiredEndpoints> endpoints =
-                    clusterSnapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE
-                            ? DesiredEndpoints.of(clusterSnapshot, view.revision())
+                    snapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE
+                            ? DesiredEndpoints.of(snapshot, view.revision())
                             : DesiredEndpoints.ofNodes(
-                                    clusterSnapshot,
+                                    snapshot,
                                     view.revision(),
                                     DisabledRegions.of(view.routingControls()).shares(),
                                     view.now());
-            return new DesiredState(clusterSnapshot, endpoints);
+            return new DesiredState(snapshot, endpoints);
         });
         Optional<DesiredEndpoints> endpoints = desiredState.endpoints();
         return new PublicationView(
                 endpoints.map(desired -> desired.version().epoch()),
                 endpoints.flatMap(DesiredEndpoints::primary),
                 endpoints.map(DesiredEndpoints::others).orElse(List.of()),
-                providers.of(desiredState.clusterSnapshot()).stream()
+                providers.of(desiredState.snapshot()).stream()
                         .map(provider -> status(provider, endpoints))
                         .toList());
     }
@@ -87,11 +87,10 @@ public final class PublicationQueries {
 
     private static State toViewState(PublicationDecision decision) {
         return switch (decision) {
-            case PublicationDecision.InEffect ignored -> State.IN_EFFECT;
-            case PublicationDecision.Retain ignored -> State.RETAINED;
-            case PublicationDecision.Replace ignored -> State.BEHIND;
-            case PublicationDecision.Withdraw ignored -> State.BEHIND;
-            case PublicationDecision.Outdated ignored -> State.NEWER_THAN_STORE;
+            case PublicationDecision.InEffect _ -> State.IN_EFFECT;
+            case PublicationDecision.Retain _ -> State.RETAINED;
+            case PublicationDecision.Replace _, PublicationDecision.Withdraw _ -> State.BEHIND;
+            case PublicationDecision.Outdated _ -> State.NEWER_THAN_STORE;
         };
     }
 }

@@ -7,7 +7,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRun;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -52,31 +52,25 @@ public final class FailoverMetrics {
     }
 
     /** Updates the metrics of an owned cluster. Failovers that ended before the first call are not counted. */
-    public void update(ClusterPrimary requirePrimary) {
-        maintenance.update(requirePrimary);
-        TrackedCluster before = tracked.computeIfAbsent(
-                requirePrimary.cluster(), cluster -> register(cluster, requirePrimary.version()));
-        before.epoch().set(requirePrimary.record().fencingToken().epoch());
+    public void update(ClusterPrimary stored) {
+        maintenance.update(stored);
+        TrackedCluster before =
+                tracked.computeIfAbsent(stored.cluster(), cluster -> register(cluster, stored.version()));
+        before.epoch().set(stored.record().fencingToken().epoch());
         // Reading the journal would delay the next step of a failover.
-        boolean restoringWrites = switch (requirePrimary.record().phase()) {
+        boolean restoringWrites = switch (stored.record().phase()) {
             case SUSPECTED, FENCING, PROMOTING, REPOINTING, VERIFYING -> true;
             case STEADY, RECOVERING, BLOCKED -> false;
         };
-        if (!restoringWrites && requirePrimary.version().isAfter(before.countedRevision())) {
-            countEndedFailovers(requirePrimary, before.countedRevision());
-            tracked.put(
-                    requirePrimary.cluster(),
-                    new TrackedCluster(before.epoch(), before.gauge(), requirePrimary.version()));
+        if (!restoringWrites && stored.version().isAfter(before.countedRevision())) {
+            countEndedFailovers(stored, before.countedRevision());
+            tracked.put(stored.cluster(), new TrackedCluster(before.epoch(), before.gauge(), stored.version()));
         }
     }
 
-    /**
-     * Updates the replication lag of an owned cluster.
-     *
-     * @param bytes the lag of each standby for which it is known
-     */
-    public void updateLag(ClusterState.ClusterSnapshot clusterSnapshot, Map<NodeId, Long> bytes) {
-        replication.updateLag(clusterSnapshot, bytes);
+    /** Updates the replication lag of the standbys of an owned cluster for which it is known. */
+    public void updateLag(ClusterSnapshot snapshot, Map<NodeId, Long> bytes) {
+        replication.updateLag(snapshot, bytes);
     }
 
     /** Exports the current failover readiness of a cluster that this replica owns. */
@@ -101,17 +95,17 @@ public final class FailoverMetrics {
         return new TrackedCluster(epoch, gauge, version);
     }
 
-    private void countEndedFailovers(ClusterPrimary requirePrimary, Revision countedRevision) {
+    private void countEndedFailovers(ClusterPrimary stored, Revision countedRevision) {
         List<FailoverReport> reports =
-                store.read(view -> FailoverReportBuilder.read(view, Optional.of(requirePrimary.cluster()), MAX_EVENTS));
+                store.read(view -> FailoverReportBuilder.read(view, Optional.of(stored.cluster()), MAX_EVENTS));
         reports.stream()
                 .filter(report -> report.endedAt().isPresent())
                 .filter(report -> report.lastRevision().isAfter(countedRevision)
-                        && !report.lastRevision().isAfter(requirePrimary.version()))
+                        && !report.lastRevision().isAfter(stored.version()))
                 .forEach(this::recordFailover);
         reports.forEach(report -> report.dataLoss().stream()
                 .filter(dataLoss -> dataLoss.revision() > countedRevision.value()
-                        && dataLoss.revision() <= requirePrimary.version().value())
+                        && dataLoss.revision() <= stored.version().value())
                 .forEach(dataLoss -> recordDataLoss(report.cluster(), dataLoss)));
     }
 
@@ -131,7 +125,6 @@ public final class FailoverMetrics {
                         .increment(transactions));
     }
 
-    /** Counts the result of a consistency check. */
     public void recordConsistencyCheck(ClusterId cluster, ConsistencyCheckResult check) {
         Counter.builder("holdfast.failover.checks")
                 .description("Consistency checks after failovers. Outcomes: same, undecided, different, failed;"
@@ -143,7 +136,6 @@ public final class FailoverMetrics {
                 .increment();
     }
 
-    /** Counts a completed hook call. */
     public void recordHookCall(ClusterId cluster, HookRun run, boolean succeeded) {
         Counter.builder("holdfast.failover.hooks")
                 .description("Completed failover and switchover hook calls. Outcomes: succeeded, failed")

@@ -73,44 +73,22 @@ public record FailoverReport(
     FailoverReport withDataLoss(DataLoss found) {
         List<DataLoss> all = new ArrayList<>(dataLoss);
         all.add(found);
-        return with(
-                state,
-                Optional.of(all.stream().map(DataLoss::message).collect(Collectors.joining("; "))),
-                all,
-                rejoined,
-                verification);
+        String summary = all.stream().map(DataLoss::message).collect(Collectors.joining("; "));
+        return withDataLoss(all).withDataLossSummary(Optional.of(summary));
     }
 
     /** Adds another former primary that has rejoined. */
     FailoverReport withRejoined(RejoinedNode node) {
         List<RejoinedNode> all = new ArrayList<>(rejoined);
         all.add(node);
-        return with(state, dataLossSummary, dataLoss, all, verification);
+        return withRejoined(all);
     }
 
-    /** Adds the findings of the consistency check. */
     FailoverReport withFindings(ConsistencyFindings found, Instant at) {
         WriteStatus write = verification.map(Verification::write).orElse(WriteStatus.VERIFIED);
-        return with(
-                state == State.COMPLETED && found.needsAttention() ? State.CONSISTENCY_CHECK_FAILED : state,
-                dataLossSummary,
-                dataLoss,
-                rejoined,
-                Optional.of(new Verification(write, Optional.of(at), found.members(), found.checks())));
-    }
-
-    private FailoverReport with(
-            State newState,
-            Optional<String> newSummary,
-            List<DataLoss> allDataLoss,
-            List<RejoinedNode> allRejoined,
-            Optional<Verification> newVerification) {
-        return with().state(newState)
-                .dataLossSummary(newSummary)
-                .dataLoss(allDataLoss)
-                .rejoined(allRejoined)
-                .verification(newVerification)
-                .build();
+        return withState(state == State.COMPLETED && found.needsAttention() ? State.CONSISTENCY_CHECK_FAILED : state)
+                .withVerification(
+                        Optional.of(new Verification(write, Optional.of(at), found.members(), found.checks())));
     }
 
     /** Returns the epoch in which the failover started. */

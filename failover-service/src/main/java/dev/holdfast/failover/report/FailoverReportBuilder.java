@@ -66,15 +66,11 @@ final class FailoverReportBuilder {
      * @param events the maximum number of events to scan
      */
     static List<FailoverReport> read(StateView view, Optional<ClusterId> cluster, int events) {
-        JournalFilter all = JournalFilter.ALL;
-        JournalFilter filter =
-                new JournalFilter(EVENT_TYPES, all.region(), cluster, all.node(), all.actor(), all.from(), all.to());
+        JournalFilter filter = JournalFilter.of(EVENT_TYPES, cluster);
         return fromEvents(view.journal(filter, Optional.empty(), events).reversed());
     }
 
-    /**
-     * Returns the reports of the failovers in the events, newest first. A failover without a start event is omitted.
-     */
+    /** Returns the reports of the failovers in the events, newest first. Omits those without a start event. */
     static List<FailoverReport> fromEvents(List<JournalEvent> oldestFirst) {
         Map<Boolean, List<JournalEvent>> bySpare =
                 oldestFirst.stream().collect(Collectors.partitioningBy(SpareReportBuilder::isSpareEvent));
@@ -241,10 +237,7 @@ final class FailoverReportBuilder {
         return stringDetail(suspicion, "lostSince").map(Instant::parse).orElse(suspicion.at());
     }
 
-    /**
-     * Combines all attempts. A later candidate usually loses nothing more, but does not recover what the first one
-     * lost.
-     */
+    /** Combines all attempts, because a later candidate does not recover what an earlier one lost. */
     private static Optional<String> dataLossSummary(List<JournalEvent> events) {
         List<String> summaries = events.stream()
                 .filter(event -> event.entry().type() == EventType.FAILOVER_PROMOTING)
@@ -272,11 +265,7 @@ final class FailoverReportBuilder {
         return write;
     }
 
-    /**
-     * Computes the phases from the events.
-     *
-     * @param ended the final state; if present, the last event starts no phase of this failover
-     */
+    /** Computes the phases. If the failover has ended, its last event starts no phase. */
     static List<Phase> buildPhases(List<JournalEvent> events, Optional<State> ended) {
         List<Phase> phases = new ArrayList<>();
         for (int index = 0; index < events.size() - (ended.isPresent() ? 1 : 0); index++) {

@@ -24,10 +24,10 @@ final class MaintenanceMetrics {
         this.registry = registry;
     }
 
-    void update(ClusterPrimary requirePrimary) {
-        tracked.computeIfAbsent(requirePrimary.cluster(), cluster -> register(requirePrimary))
+    void update(ClusterPrimary stored) {
+        tracked.computeIfAbsent(stored.cluster(), cluster -> register(stored))
                 .latest()
-                .set(requirePrimary);
+                .set(stored);
     }
 
     void remove(ClusterId cluster) {
@@ -35,8 +35,8 @@ final class MaintenanceMetrics {
                 .ifPresent(known -> known.gauges().forEach(registry::remove));
     }
 
-    private TrackedCluster register(ClusterPrimary requirePrimary) {
-        AtomicReference<ClusterPrimary> latest = new AtomicReference<>(requirePrimary);
+    private TrackedCluster register(ClusterPrimary stored) {
+        AtomicReference<ClusterPrimary> latest = new AtomicReference<>(stored);
         Tags tags = Tags.of("cluster", latest.get().cluster().value());
         Gauge pendingReinit = Gauge.builder(
                         "holdfast.failover.nodes.pending.reinit",

@@ -2,7 +2,7 @@ package dev.holdfast.failover.report;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -22,13 +22,9 @@ final class ReplicationMetrics {
         this.registry = registry;
     }
 
-    /**
-     * Replaces the cluster's lag series.
-     *
-     * @param bytes the lag of each node; a missing node gets no series
-     */
-    void updateLag(ClusterState.ClusterSnapshot clusterSnapshot, Map<NodeId, Long> bytes) {
-        ClusterId id = clusterSnapshot.cluster().id();
+    /** Replaces the cluster's lag series. A node that is missing from {@code bytes} gets no series. */
+    void updateLag(ClusterSnapshot snapshot, Map<NodeId, Long> bytes) {
+        ClusterId id = snapshot.cluster().id();
         latest.put(id, bytes);
         // Existing series are kept, because removing a meter takes time proportional to the size of the registry.
         lags.computeIfAbsent(
@@ -39,7 +35,7 @@ final class ReplicationMetrics {
                                 .tag("cluster", cluster.value())
                                 .register(registry))
                 .register(
-                        clusterSnapshot.nodes().stream()
+                        snapshot.nodes().stream()
                                 .filter(node -> bytes.containsKey(node.id()))
                                 .<MultiGauge.Row<?>>map(node -> MultiGauge.Row.of(
                                         Tags.of(

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.report;
 
+import static dev.holdfast.failover.report.FailoverReportBuilder.stringDetail;
+
 import dev.holdfast.failover.report.FailoverReport.RejoinedNode;
 import dev.holdfast.failover.report.FailoverReport.State;
 import dev.holdfast.model.id.ClusterId;
@@ -23,19 +25,15 @@ final class SpareReportBuilder {
 
     /** Returns whether the event is about a spare rather than a primary. */
     static boolean isSpareEvent(JournalEvent event) {
-        return FailoverReportBuilder.stringDetail(event, "kind")
+        return stringDetail(event, "kind")
                 .filter(ActiveFailover.Kind.SPARE_ACTIVATION.name()::equals)
                 .isPresent();
     }
 
-    /**
-     * Builds the reports. An activation without a start event is omitted.
-     *
-     * @param oldestFirst spare events only
-     */
+    /** Builds the reports from spare events only. An activation without a start event is omitted. */
     static List<FailoverReport> fromEvents(List<JournalEvent> oldestFirst) {
         Map<String, List<JournalEvent>> byId = new LinkedHashMap<>();
-        oldestFirst.forEach(event -> FailoverReportBuilder.stringDetail(event, "failover")
+        oldestFirst.forEach(event -> stringDetail(event, "failover")
                 .ifPresent(
                         id -> byId.computeIfAbsent(id, any -> new ArrayList<>()).add(event)));
         List<FailoverReport> reports = new ArrayList<>();
@@ -63,8 +61,7 @@ final class SpareReportBuilder {
 
     private static FailoverReport buildReport(String id, ClusterId cluster, List<JournalEvent> events) {
         JournalEvent start = events.getFirst();
-        Optional<NodeId> replacedNode =
-                FailoverReportBuilder.stringDetail(start, "formerPrimary").map(NodeId::new);
+        Optional<NodeId> replacedNode = stringDetail(start, "formerPrimary").map(NodeId::new);
         List<JournalEvent> steps = new ArrayList<>();
         Optional<State> ended = Optional.empty();
         List<RejoinedNode> rejoined = new ArrayList<>();
@@ -89,7 +86,7 @@ final class SpareReportBuilder {
                 cluster,
                 ended.orElse(isBlocked ? State.BLOCKED : State.RUNNING),
                 ActiveFailover.Kind.SPARE_ACTIVATION.name(),
-                FailoverReportBuilder.stringDetail(start, "operation").orElse("unknown"),
+                stringDetail(start, "operation").orElse("unknown"),
                 start.entry().actor(),
                 Optional.empty(),
                 replacedNode,

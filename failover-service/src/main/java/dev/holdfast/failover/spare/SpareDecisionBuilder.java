@@ -43,7 +43,6 @@ final class SpareDecisionBuilder {
     private final List<Event> events = new ArrayList<>();
     private long epoch;
 
-    /** Starts from the stored state. */
     SpareDecisionBuilder(SpareSnapshot snapshot) {
         ClusterSpares stored = snapshot.stored();
         this.snapshot = snapshot;
@@ -76,11 +75,7 @@ final class SpareDecisionBuilder {
                 events);
     }
 
-    /**
-     * Activates a spare, either immediately or after the managed service has completed the takeover.
-     *
-     * @param replacedNode the node that the spare replaces, if any
-     */
+    /** Activates a spare, either immediately or after the managed service has completed the takeover. */
     void startTakeover(NodeId spare, Optional<NodeId> replacedNode, String cause) {
         epoch++;
         Takeover takeover =
@@ -195,7 +190,6 @@ final class SpareDecisionBuilder {
         scheduleHooks(When.AFTER, Outcome.ABORTED, takeover);
     }
 
-    /** Deactivates the spare. */
     void release(Activation activation, String reason) {
         epoch++;
         NodeId spare = activation.spare();

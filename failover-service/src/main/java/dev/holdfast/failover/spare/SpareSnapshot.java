@@ -10,7 +10,7 @@ import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PendingSpareWork.Rejoin;
 import dev.holdfast.model.replication.PendingSpareWork.Step;
 import dev.holdfast.model.replication.PendingSpareWork.Takeover;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -130,7 +130,7 @@ record SpareSnapshot(
         UNAVAILABLE
     }
 
-    static SpareSnapshot of(Instant now, ClusterState.ClusterSnapshot cluster, boolean globallyPaused) {
+    static SpareSnapshot of(Instant now, ClusterSnapshot cluster, boolean globallyPaused) {
         ClusterSettings settings = cluster.cluster().settings();
         SpareSettings spares = settings.spares().orElse(SpareSettings.DEFAULT);
         int regular = (int) cluster.nodes().stream()
@@ -223,7 +223,7 @@ record SpareSnapshot(
                                 && takeover.blocked().isPresent());
     }
 
-    private static Member member(Node node, ClusterState.ClusterSnapshot cluster) {
+    private static Member member(Node node, ClusterSnapshot cluster) {
         ClusterSettings settings = cluster.cluster().settings();
         Optional<NodeHealth> health = cluster.healthOf(node.id());
         boolean isDown = health.filter(known -> known.decided().isPresent() && !known.routable())

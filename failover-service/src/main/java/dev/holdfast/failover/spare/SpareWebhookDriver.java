@@ -2,7 +2,7 @@ package dev.holdfast.failover.spare;
 
 import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.hook.HookResult;
-import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.spare.SpareSnapshot.PendingRequest;
 import dev.holdfast.failover.webhook.WebhookClient;
@@ -13,7 +13,7 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.HookRun;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -40,7 +40,7 @@ final class SpareWebhookDriver implements AutoCloseable {
     }
 
     /** Starts the pending work without waiting for it. Propagates store exceptions. */
-    void tick(ClusterState.ClusterSnapshot clusterSnapshot, SpareSnapshot snapshot, ReconcileContext context) {
+    void tick(ClusterSnapshot clusterSnapshot, SpareSnapshot snapshot, ReconcileContext context) {
         client.updateNodes(clusterSnapshot.nodes());
         Optional<WebhookSettings> settings = snapshot.service().webhook();
         settings.ifPresent(webhook -> snapshot.pendingRequests()
@@ -64,7 +64,7 @@ final class SpareWebhookDriver implements AutoCloseable {
 
     private static Map<String, String> requestDetails(PendingRequest request, Node node, SpareSnapshot snapshot) {
         return switch (request.action()) {
-            case FENCE -> Map.of("mode", NodeCommand.ShutdownMode.IMMEDIATE.name());
+            case FENCE -> Map.of("mode", ShutdownMode.IMMEDIATE.name());
             case PROMOTE ->
                 snapshot.stored().pendingWork().takeovers().stream()
                         .filter(takeover -> takeover.epoch() == request.epoch())

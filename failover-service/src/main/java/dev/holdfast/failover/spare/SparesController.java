@@ -11,7 +11,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -114,17 +114,12 @@ class SparesController {
         return view.spares(id).map(ClusterSpares::version);
     }
 
-    /**
-     * Returns the snapshot.
-     *
-     * @throws ProblemException if the cluster does not exist or is not an N+1 cluster
-     */
     private static SpareSnapshot requireSpareSnapshot(StateView view, ClusterId id) {
-        ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(id)
+        ClusterSnapshot snapshot = view.clusterSnapshot(id)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
         return SpareReconciler.toSpareSnapshot(
-                        clusterSnapshot, view.now(), view.globalPause().isPresent())
+                        snapshot, view.now(), view.globalPause().isPresent())
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.WRONG_KIND_OF_CLUSTER,
                         "Cluster " + id + " has no spares because its redundancy is not N_PLUS_ONE."));

@@ -13,7 +13,7 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,27 +31,22 @@ public final class SyntheticAgentReports {
 
     private static final AgentReport.Sender NO_STANDBYS = new AgentReport.Sender(SyncQuorum.NONE, Lsn.ZERO, Map.of());
 
-    private final ClusterState.ClusterSnapshot clusterSnapshot;
+    private final ClusterSnapshot snapshot;
     private final PrimaryRecord record;
     private final Map<NodeId, LastWebhookCall> calls;
 
-    private SyntheticAgentReports(
-            ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record, Map<NodeId, LastWebhookCall> calls) {
-        this.clusterSnapshot = clusterSnapshot;
+    private SyntheticAgentReports(ClusterSnapshot snapshot, PrimaryRecord record, Map<NodeId, LastWebhookCall> calls) {
+        this.snapshot = snapshot;
         this.record = record;
         this.calls = calls;
     }
 
-    /**
-     * Returns the reports.
-     *
-     * @param calls the latest finished call for each node that has one
-     */
+    /** Returns the reports, given the latest finished call for each node that has one. */
     public static Map<NodeId, AgentReport> of(
-            ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record, Map<NodeId, LastWebhookCall> calls) {
-        SyntheticAgentReports builder = new SyntheticAgentReports(clusterSnapshot, record, calls);
+            ClusterSnapshot snapshot, PrimaryRecord record, Map<NodeId, LastWebhookCall> calls) {
+        SyntheticAgentReports builder = new SyntheticAgentReports(snapshot, record, calls);
         Map<NodeId, AgentReport> reports = new HashMap<>();
-        clusterSnapshot.nodes().stream()
+        snapshot.nodes().stream()
                 .map(Node::id)
                 .forEach(node -> builder.buildReport(node).ifPresent(report -> reports.put(node, report)));
         return reports;
@@ -61,15 +56,14 @@ public final class SyntheticAgentReports {
      * Returns the reports for a caller that makes no webhook calls. Unless a role change is in progress, the standbys
      * count as rejoined.
      */
-    public static Map<NodeId, AgentReport> fromRecord(
-            ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record) {
+    public static Map<NodeId, AgentReport> fromRecord(ClusterSnapshot snapshot, PrimaryRecord record) {
         Map<NodeId, LastWebhookCall> calls = new HashMap<>();
         if (isIdle(record)) {
             LastWebhookCall rejoined =
                     new LastWebhookCall(WebhookAction.REJOIN, record.fencingToken(), true, Duration.ZERO);
-            clusterSnapshot.nodes().forEach(node -> calls.put(node.id(), rejoined));
+            snapshot.nodes().forEach(node -> calls.put(node.id(), rejoined));
         }
-        return of(clusterSnapshot, record, calls);
+        return of(snapshot, record, calls);
     }
 
     private static boolean isIdle(PrimaryRecord record) {
@@ -123,8 +117,7 @@ public final class SyntheticAgentReports {
 
     /** A healthy standby is promotable. An unhealthy one has no report, except when a rejoin request is due. */
     private Optional<AgentReport> standbyReport(NodeId node, Optional<LastWebhookCall> call) {
-        boolean mustRejoin = clusterSnapshot
-                .cluster()
+        boolean mustRejoin = snapshot.cluster()
                 .settings()
                 .webhook()
                 .flatMap(WebhookAction.REJOIN::url)
@@ -147,8 +140,7 @@ public final class SyntheticAgentReports {
     }
 
     private boolean isHealthy(NodeId node) {
-        return clusterSnapshot
-                .healthOf(node)
+        return snapshot.healthOf(node)
                 .map(NodeHealth::status)
                 .filter(HealthStatus.HEALTHY::equals)
                 .isPresent();

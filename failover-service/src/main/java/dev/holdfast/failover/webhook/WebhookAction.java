@@ -30,13 +30,10 @@ public enum WebhookAction {
      */
     static Optional<WebhookAction> of(NodeCommand command) {
         return switch (command) {
-            case NodeCommand.Fence ignored -> Optional.of(FENCE);
-            case NodeCommand.Promote ignored -> Optional.of(PROMOTE);
-            case NodeCommand.Resume ignored -> Optional.of(PROMOTE);
-            case NodeCommand.Create ignored -> Optional.of(PROMOTE);
-            case NodeCommand.Follow ignored -> Optional.of(REJOIN);
-            case NodeCommand.Reinitialize ignored -> Optional.of(REJOIN);
-            case NodeCommand.Verify ignored -> Optional.of(VERIFY);
+            case NodeCommand.Fence _ -> Optional.of(FENCE);
+            case NodeCommand.Promote _, NodeCommand.Resume _, NodeCommand.Create _ -> Optional.of(PROMOTE);
+            case NodeCommand.Follow _, NodeCommand.Reinitialize _ -> Optional.of(REJOIN);
+            case NodeCommand.Verify _ -> Optional.of(VERIFY);
             case NodeCommand.Detach _,
                     NodeCommand.Prepare _,
                     NodeCommand.Synchronize _,

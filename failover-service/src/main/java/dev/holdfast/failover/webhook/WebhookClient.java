@@ -52,26 +52,14 @@ public final class WebhookClient {
     @FunctionalInterface
     public interface Listener {
 
-        /**
-         * Called when a call has finished.
-         *
-         * @param done whether the action has completed
-         */
+        /** Reports a finished call, and whether it completed the action. */
         void onCallFinished(WebhookAction action, boolean done);
     }
 
-    /**
-     * A webhook request.
-     *
-     * @param details body fields in addition to those common to all calls
-     */
+    /** A webhook request. The details are added to the body fields that all calls have. */
     public record Request(Node node, WebhookAction action, FencingToken fencingToken, Map<String, ?> details) {}
 
-    /**
-     * A webhook response.
-     *
-     * @param done whether the action has completed
-     */
+    /** A webhook response, and whether it reports the action as completed. */
     public record Response(boolean done, String detail) {}
 
     private record FinishedCall(WebhookAction action, FencingToken fencingToken, Response response, long at) {
@@ -83,12 +71,7 @@ public final class WebhookClient {
 
     private record InFlightCall(NodeId node, WebhookAction action, long epoch) {}
 
-    /**
-     * Creates the client.
-     *
-     * @param executor runs each call
-     * @param listener called on the executor's threads; must not block
-     */
+    /** Creates a client that calls {@code listener}, which must not block, on the executor's threads. */
     public WebhookClient(
             ClusterId cluster,
             HookClientFactory clients,
@@ -112,7 +95,7 @@ public final class WebhookClient {
     }
 
     /** Sends the request, unless it is in flight, has completed, is backing off, or its action has no URL. */
-    public void send(Request request, WebhookSettings settings, ClusterDriver.CompletionListener completionListener) {
+    public void send(Request request, WebhookSettings settings, ClusterDriver.CompletionListener completion) {
         Optional<String> url = request.action().url(settings);
         if (url.isEmpty() || !isDue(request)) {
             return;
@@ -125,7 +108,7 @@ public final class WebhookClient {
             HookRequest hookRequest = buildHookRequest(request, settings, url.get());
             executor.execute(() -> {
                 try {
-                    recordResult(request, hookRequest.send(clients, settings.timeout()), completionListener);
+                    recordResult(request, hookRequest.send(clients, settings.timeout()), completion);
                 } finally {
                     inFlight.remove(call);
                 }
@@ -138,16 +121,12 @@ public final class WebhookClient {
         long epoch = request.fencingToken().epoch();
         return Optional.ofNullable(callsFor(action).get(request.node().id()))
                 .map(call -> call.toLastCall(nanoClock.getAsLong()))
-                .filter(last -> last.isCompleted(action, epoch) || isBackingOff(last, action, epoch))
+                .filter(last -> last.matches(action, epoch) && (last.done() || last.isBackingOff()))
                 .isEmpty();
     }
 
     private Map<NodeId, FinishedCall> callsFor(WebhookAction action) {
         return action == WebhookAction.VERIFY ? lastVerifyCalls : lastCalls;
-    }
-
-    private static boolean isBackingOff(LastWebhookCall call, WebhookAction action, long epoch) {
-        return call.action() == action && call.fencingToken().epoch() == epoch && call.isBackingOff();
     }
 
     private HookRequest buildHookRequest(Request request, WebhookSettings settings, String url) {
@@ -170,7 +149,7 @@ public final class WebhookClient {
     }
 
     private void recordResult(
-            Request request, HookRequest.Result response, ClusterDriver.CompletionListener completionListener) {
+            Request request, HookRequest.Result response, ClusterDriver.CompletionListener completion) {
         NodeId node = request.node().id();
         WebhookAction action = request.action();
         long epoch = request.fencingToken().epoch();
@@ -192,7 +171,7 @@ public final class WebhookClient {
                 log.warn("{} of {}: webhook call did not complete in epoch {}: {}", node, cluster, epoch, error);
             }
         }
-        completionListener.onCompleted(done, response.detail());
+        completion.onCompleted(done, response.detail());
         listener.onCallFinished(action, done);
     }
 

@@ -9,7 +9,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
 import java.util.Locale;
@@ -22,14 +22,9 @@ import java.util.function.LongSupplier;
 public final class WebhookDriver implements ClusterDriver {
 
     private final WebhookClient client;
-    private Optional<ClusterState.ClusterSnapshot> currentCluster = Optional.empty();
+    private Optional<ClusterSnapshot> currentCluster = Optional.empty();
 
-    /**
-     * Creates the driver.
-     *
-     * @param executor runs each call
-     * @param listener called on the executor's threads; must not block
-     */
+    /** Creates a driver that calls {@code listener}, which must not block, on the executor's threads. */
     public WebhookDriver(
             ClusterId cluster,
             HookClientFactory web,
@@ -45,15 +40,14 @@ public final class WebhookDriver implements ClusterDriver {
     }
 
     @Override
-    public void track(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
-        currentCluster = Optional.of(clusterSnapshot);
-        client.updateNodes(clusterSnapshot.nodes());
+    public void track(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
+        currentCluster = Optional.of(snapshot);
+        client.updateNodes(snapshot.nodes());
     }
 
     @Override
-    public Map<NodeId, AgentReport> reports(
-            ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
-        return record.map(known -> SyntheticAgentReports.of(clusterSnapshot, known, client.latestCalls()))
+    public Map<NodeId, AgentReport> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
+        return record.map(known -> SyntheticAgentReports.of(snapshot, known, client.latestCalls()))
                 .orElse(Map.of());
     }
 
@@ -63,44 +57,29 @@ public final class WebhookDriver implements ClusterDriver {
     }
 
     @Override
-    public void dispatch(NodeCommand command, CompletionListener completionListener) {
+    public void dispatch(NodeCommand command, CompletionListener listener) {
         Optional<WebhookAction> action = WebhookAction.of(command);
-        Optional<ClusterState.ClusterSnapshot> clusterSnapshot = currentCluster;
-        if (action.isEmpty() || clusterSnapshot.isEmpty()) {
+        Optional<ClusterSnapshot> snapshot = currentCluster;
+        if (action.isEmpty() || snapshot.isEmpty()) {
             return;
         }
-        Optional<Node> node = clusterSnapshot.get().nodes().stream()
+        Optional<Node> node = snapshot.get().nodes().stream()
                 .filter(member -> member.id().equals(command.node()))
                 .findFirst();
-        Optional<WebhookSettings> settings =
-                clusterSnapshot.get().cluster().settings().webhook();
-        if (node.isPresent() && settings.isPresent()) {
-            sendCommand(command, action.get(), node.get(), settings.get(), completionListener);
-        }
-    }
-
-    private void sendCommand(
-            NodeCommand command,
-            WebhookAction action,
-            Node node,
-            WebhookSettings settings,
-            CompletionListener completionListener) {
-        if (action.url(settings).isPresent()) {
-            client.send(
-                    new WebhookClient.Request(node, action, command.fencingToken(), requestDetails(command)),
-                    settings,
-                    completionListener);
+        Optional<WebhookSettings> settings = snapshot.get().cluster().settings().webhook();
+        if (node.isEmpty() || settings.isEmpty()) {
             return;
         }
-        boolean healthy = currentCluster
-                .flatMap(clusterSnapshot -> clusterSnapshot.healthOf(node.id()))
+        if (action.get().url(settings.get()).isPresent()) {
+            var request = new WebhookClient.Request(
+                    node.get(), action.get(), command.fencingToken(), requestDetails(command));
+            client.send(request, settings.get(), listener);
+        } else if (snapshot.get()
+                .healthOf(command.node())
                 .filter(NodeHealth::routable)
-                .isPresent();
-        if (healthy) {
-            completionListener.onCompleted(
-                    true,
-                    node.id() + " is HEALTHY, and no " + action.name().toLowerCase(Locale.ROOT)
-                            + " hook is configured");
+                .isPresent()) {
+            String hook = action.get().name().toLowerCase(Locale.ROOT);
+            listener.onCompleted(true, command.node() + " is HEALTHY, and no " + hook + " hook is configured");
         }
     }
 

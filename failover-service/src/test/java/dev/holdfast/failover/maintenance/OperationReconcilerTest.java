@@ -526,7 +526,7 @@ class OperationReconcilerTest {
         Instant crashedAt = simulation.time.instant();
         simulation.runUntilFinished(simulation.newReconciler("survivor"), id, TIMEOUT);
         assertThat(Duration.between(crashedAt, simulation.time.instant()))
-                .isLessThanOrEqualTo(SimulatedCluster.TIMINGS.leaseTimeToLive().plusSeconds(2));
+                .isLessThanOrEqualTo(SimulatedCluster.LEASE_TIME_TO_LIVE.plusSeconds(2));
     }
 
     @Test

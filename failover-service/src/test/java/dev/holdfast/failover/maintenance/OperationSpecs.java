@@ -35,6 +35,7 @@ public final class OperationSpecs {
                 nodes,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -91,8 +91,9 @@ public final class SimulatedCluster {
             Duration.ofSeconds(30));
 
     public static final Duration RESUME_GRACE = Duration.ofSeconds(5);
-    public static final OperationTimings TIMINGS =
-            new OperationTimings(Duration.ofMillis(200), Duration.ofSeconds(5), Duration.ofSeconds(1));
+    public static final OperationTimings TIMINGS = new OperationTimings(Duration.ofMillis(200), Duration.ofSeconds(1));
+
+    static final Duration LEASE_TIME_TO_LIVE = Duration.ofSeconds(5);
     private static final Duration BOOT_TIME = Duration.ofSeconds(3);
 
     public final VirtualTime time = new VirtualTime();
@@ -199,7 +200,7 @@ public final class SimulatedCluster {
                 meters);
         ReconcilerRuntime runtime = new ReconcilerRuntime(store, store, holder, time::nanos, meters);
         return runtime.newController(
-                new ControllerOptions("operations", 1, TIMINGS.leaseTimeToLive(), TIMINGS.retryDelay()),
+                new ControllerOptions("operations", 1, LEASE_TIME_TO_LIVE, TIMINGS.retryDelay()),
                 new OperationEngine(
                         runtime,
                         () -> store.read(StateView::revision),

@@ -126,6 +126,10 @@ class SyntheticAgentReportsTest {
                 verdicts.getOrDefault(record.primaryState().primary(), HealthStatus.UNKNOWN),
                 false,
                 verification,
+                Optional.empty(),
+                Map.of(),
+                Optional.empty(),
+                true,
                 Optional.empty()));
         record = decision.record();
         return decision;

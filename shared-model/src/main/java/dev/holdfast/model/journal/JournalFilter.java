@@ -32,6 +32,11 @@ public record JournalFilter(
         types = Set.copyOf(types);
     }
 
+    /** Returns a filter for events of the given types in one cluster, or in all clusters if it is empty. */
+    public static JournalFilter of(Set<? extends JournalEventType> types, Optional<ClusterId> cluster) {
+        return new JournalFilter(types, ALL.region, cluster, ALL.node, ALL.actor, ALL.from, ALL.to);
+    }
+
     public boolean matches(JournalEvent event) {
         JournalEntry entry = event.entry();
         return (types.isEmpty() || types.stream().anyMatch(entry::hasType))

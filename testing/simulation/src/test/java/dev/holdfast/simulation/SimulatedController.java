@@ -163,7 +163,11 @@ final class SimulatedController {
                 world.verdict(record.primaryState().primary()),
                 false,
                 verification,
-                world.store.request);
+                world.store.request,
+                Map.of(),
+                Optional.empty(),
+                true,
+                Optional.empty());
     }
 
     private void send(List<NodeCommand> commands) {

@@ -6,7 +6,7 @@ import dev.holdfast.failover.maintenance.decision.OperationPlan;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationDefinition;
@@ -46,13 +46,13 @@ public final class OperationCommands {
 
     /** Starts the operation. A reconciler picks it up as soon as the transaction commits. */
     public Operation start(StateChange change, ClusterId cluster, OperationSpec spec, String caller) {
-        ClusterState.ClusterSnapshot clusterSnapshot = change.clusterSnapshot(cluster)
+        ClusterSnapshot snapshot = change.clusterSnapshot(cluster)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
         List<String> locks = OperationSpec.locks(cluster);
         // Checked before planning, because another operation is the likely reason why a plan is rejected.
         Operations.requireUnlocked(change, locks);
-        return switch (OperationPlan.of(spec, clusterSnapshot)) {
+        return switch (OperationPlan.of(spec, snapshot)) {
             case OperationPlan.Rejected rejected ->
                 throw new ProblemException(rejected.code(), rejected.detail(), rejected.errors());
             case OperationPlan.Ready ready -> {

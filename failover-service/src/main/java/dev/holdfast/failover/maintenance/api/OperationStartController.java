@@ -116,18 +116,16 @@ class OperationStartController {
             @Valid @RequestBody(required = false) @Nullable ServerRestartRequest body,
             WriteRequest write) {
         ServerRestartRequest request = body == null ? ServerRestartRequest.EMPTY : body;
-        OperationSpec spec = new OperationSpec(
-                OperationType.RESTART,
-                Optional.of(id),
-                new OperationParameters(
-                        request.reason(),
-                        force,
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty(),
-                        request.restartTimeout(),
-                        request.healthyTimeout(),
-                        Optional.of(request.primary())));
+        var parameters = new OperationParameters(
+                request.reason(),
+                force,
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                request.restartTimeout(),
+                request.healthyTimeout(),
+                Optional.of(request.primary()));
+        OperationSpec spec = new OperationSpec(OperationType.RESTART, Optional.of(id), parameters);
         return start(write, request, spec, clusterOfNode(id, write));
     }
 
@@ -144,18 +142,16 @@ class OperationStartController {
             @Valid @RequestBody(required = false) @Nullable RollingRestartRequest body,
             WriteRequest write) {
         RollingRestartRequest request = body == null ? RollingRestartRequest.EMPTY : body;
-        OperationSpec spec = new OperationSpec(
-                OperationType.ROLLING_RESTART,
+        var parameters = new OperationParameters(
+                request.reason(),
+                force,
+                Optional.of(request.maxUnavailable()),
+                request.nodes(),
                 Optional.empty(),
-                new OperationParameters(
-                        request.reason(),
-                        force,
-                        Optional.of(request.maxUnavailable()),
-                        request.nodes(),
-                        Optional.empty(),
-                        request.restartTimeout(),
-                        request.healthyTimeout(),
-                        request.primary()));
+                request.restartTimeout(),
+                request.healthyTimeout(),
+                request.primary());
+        OperationSpec spec = new OperationSpec(OperationType.ROLLING_RESTART, Optional.empty(), parameters);
         return start(write, request, spec, change -> {
             Cluster cluster = commands.requireCluster(change, id);
             write.preconditions().require("cluster " + id, Optional.of(cluster.version()));
@@ -166,17 +162,16 @@ class OperationStartController {
     private ResponseEntity<?> startOnNode(
             OperationType type, NodeId id, @Nullable NodeOperationRequest body, boolean force, WriteRequest write) {
         NodeOperationRequest request = body == null ? NodeOperationRequest.EMPTY : body;
-        OperationSpec spec = new OperationSpec(
-                type,
-                Optional.of(id),
-                new OperationParameters(
-                        request.reason(),
-                        force,
-                        Optional.empty(),
-                        List.of(),
-                        request.timeout(),
-                        Optional.empty(),
-                        Optional.empty()));
+        var parameters = new OperationParameters(
+                request.reason(),
+                force,
+                Optional.empty(),
+                List.of(),
+                request.timeout(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        OperationSpec spec = new OperationSpec(type, Optional.of(id), parameters);
         return start(write, request, spec, clusterOfNode(id, write));
     }
 
@@ -188,11 +183,7 @@ class OperationStartController {
         };
     }
 
-    /**
-     * Starts the operation.
-     *
-     * @param target checks the request's preconditions and returns the cluster to run on
-     */
+    /** Starts the operation on the cluster that {@code target} returns after checking the preconditions. */
     private ResponseEntity<?> start(
             WriteRequest write, Object body, OperationSpec spec, Function<StateChange, ClusterId> target) {
         if (spec.parameters().force()) {

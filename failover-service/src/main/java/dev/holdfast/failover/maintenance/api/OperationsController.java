@@ -78,7 +78,7 @@ class OperationsController {
     @Operation(operationId = "getOperation", summary = "Get an operation")
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<OperationView> operation(@PathVariable OperationId id) {
-        dev.holdfast.platform.store.operation.Operation operation = store.read(view -> Operations.require(view, id));
+        var operation = store.read(view -> Operations.require(view, id));
         return ResponseEntity.ok().eTag(VersionTag.of(operation.version())).body(OperationView.of(operation));
     }
 
@@ -123,7 +123,6 @@ class OperationsController {
         });
     }
 
-    /** Returns 202 with the operation and its location. */
     static ResponseEntity<OperationView> acceptedResponse(OperationView operation) {
         return ResponseEntity.accepted()
                 .location(URI.create("/api/v1/operations/" + operation.id()))

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.maintenance.decision;
 
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
@@ -37,8 +37,7 @@ public final class NodeOperationRules implements OperationRules<Action> {
         this.parameters = OperationParameters.of(graph.operation().parameters());
         this.trafficNodeCount =
                 snapshot.cluster().map(ServingCapacity::trafficNodeCount).orElse(0L);
-        for (Node node :
-                snapshot.cluster().map(ClusterState.ClusterSnapshot::nodes).orElse(List.of())) {
+        for (Node node : snapshot.cluster().map(ClusterSnapshot::nodes).orElse(List.of())) {
             nodes.put(node.id(), node);
             if (snapshot.cluster().orElseThrow().takesTraffic(node)) {
                 inService.add(node.id());

@@ -4,7 +4,7 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.MaintenanceTasks;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.StepHandler;
@@ -31,6 +31,10 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
         return rules.snapshot();
     }
 
+    OperationObservations observations() {
+        return snapshot().observations();
+    }
+
     Operation operation() {
         return rules.graph().operation();
     }
@@ -43,7 +47,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
         return rules.node(nodeId());
     }
 
-    ClusterState.ClusterSnapshot clusterSnapshot() {
+    ClusterSnapshot clusterSnapshot() {
         return snapshot().cluster().orElseThrow(() -> new IllegalStateException("the cluster has been deleted"));
     }
 
@@ -193,11 +197,10 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
                         .orElseGet(() -> restartHook()
                                 .map(hook -> max(timeouts.restartTimeout(), hook.timeout()))
                                 .orElse(timeouts.confirmationTimeout()));
-            case SWITCH_OVER -> requested.restartTimeout().orElse(timeouts.restartTimeout());
+            case SWITCH_OVER, AWAIT_HEALTHY -> requested.restartTimeout().orElse(timeouts.restartTimeout());
             // The restart times out first; the extra time is for submitting the request and observing the result.
             case RESTART_SERVER -> serverRestartTimeout().plus(timeouts.commandTimeout());
             case AWAIT_REPLICATION -> requested.healthyTimeout().orElse(timeouts.healthyTimeout());
-            case AWAIT_HEALTHY -> requested.restartTimeout().orElse(timeouts.restartTimeout());
             case AWAIT_TRAFFIC ->
                 rules.type() == OperationType.ENABLE
                         ? requested.timeout().orElse(timeouts.healthyTimeout())

@@ -42,9 +42,7 @@ final class OperationMessages {
             case RESTART_REJECTED -> "The restart hook rejected the request: " + lastRestartResult(context);
             case CHECKS_PASSED ->
                 "%s passed %d consecutive health checks since its restart."
-                        .formatted(
-                                id,
-                                context.snapshot().observations().checksOf(id).successes());
+                        .formatted(id, context.observations().checksOf(id).successes());
             case IS_READY -> id + " is enabled, synchronized and healthy.";
             case SAFE_TO_STOP ->
                 "%s can be stopped safely: %s."
@@ -104,8 +102,7 @@ final class OperationMessages {
                                 id,
                                 context.healthCheck().rise(),
                                 timeout,
-                                context.snapshot()
-                                        .observations()
+                                context.observations()
                                         .checksOf(id)
                                         .lastFailure()
                                         .orElse("none recorded"));
@@ -131,26 +128,17 @@ final class OperationMessages {
     }
 
     private static String adminStateNotStored(NodeStep context, String timeout) {
-        return "The admin state change was not stored within %s: %s."
-                .formatted(
-                        timeout,
-                        context.snapshot()
-                                .observations()
-                                .failedCommands()
-                                .getOrDefault(context.nodeId(), "no response yet"));
+        String failure = context.observations().failedCommands().getOrDefault(context.nodeId(), "no response yet");
+        return "The admin state change was not stored within %s: %s.".formatted(timeout, failure);
     }
 
     private static String lastRejection(NodeStep context) {
-        return context.snapshot()
-                .observations()
-                .failedCommands()
-                .getOrDefault(context.nodeId(), "no request was rejected");
+        return context.observations().failedCommands().getOrDefault(context.nodeId(), "no request was rejected");
     }
 
     /** Lists every gateway that still has requests or connections to the node, or does not respond. */
     private static String drainTimeoutDetail(NodeStep context, String timeout) {
-        Map<String, GatewayResult> results =
-                context.snapshot().observations().gateways().getOrDefault(context.nodeId(), Map.of());
+        Map<String, GatewayResult> results = context.observations().gateways().getOrDefault(context.nodeId(), Map.of());
         int requests = 0;
         int connections = 0;
         List<String> pendingGateways = new ArrayList<>();
@@ -159,20 +147,15 @@ final class OperationMessages {
             switch (result) {
                 case GatewayResult.Unreachable unreachable ->
                     pendingGateways.add("%s did not respond (%s)".formatted(gateway, unreachable.reason()));
-                case GatewayResult.Responded responded -> {
-                    requests += responded.view().outstanding();
-                    connections += responded.view().connections();
-                    if (!responded.view().drained()) {
-                        pendingGateways.add("%s has %d"
-                                .formatted(
-                                        gateway,
-                                        responded.view().outstanding()
-                                                + responded.view().connections()));
+                case GatewayResult.Responded(var view) -> {
+                    requests += view.outstanding();
+                    connections += view.connections();
+                    if (!view.drained()) {
+                        pendingGateways.add("%s has %d".formatted(gateway, view.outstanding() + view.connections()));
                     } else if (!context.node()
                             .map(node -> StepGuard.isIdle(node, result))
                             .orElse(true)) {
-                        pendingGateways.add("%s still routes by revision %s"
-                                .formatted(gateway, responded.view().tableRevision()));
+                        pendingGateways.add("%s still routes by revision %s".formatted(gateway, view.tableRevision()));
                     }
                 }
             }
@@ -188,20 +171,14 @@ final class OperationMessages {
 
     private static String describeNoTraffic(NodeStep context, String timeout) {
         Optional<NodeHealth> health = context.clusterSnapshot().healthOf(context.nodeId());
+        String phase = context.node()
+                .map(node -> node.phase(context.clusterSnapshot().cluster().settings(), health)
+                        .name())
+                .orElse("deleted");
+        String verdict = health.map(known -> known.status() + " (" + known.reason() + ")")
+                .orElse("not determined yet");
         return "%s is not receiving traffic after %s: its phase is %s and its health is %s."
-                .formatted(
-                        context.nodeId(),
-                        timeout,
-                        context.node()
-                                .map(node -> node.phase(
-                                                context.clusterSnapshot()
-                                                        .cluster()
-                                                        .settings(),
-                                                health)
-                                        .name())
-                                .orElse("deleted"),
-                        health.map(verdict -> verdict.status() + " (" + verdict.reason() + ")")
-                                .orElse("not determined yet"));
+                .formatted(context.nodeId(), timeout, phase, verdict);
     }
 
     static String describeSuccess(NodeOperationRules rules) {
@@ -260,8 +237,7 @@ final class OperationMessages {
     }
 
     private static String lastRestartResult(NodeStep context) {
-        RestartResult result = context.snapshot()
-                .observations()
+        RestartResult result = context.observations()
                 .restarts()
                 .getOrDefault(context.nodeId(), new RestartResult.Unknown("no response yet"));
         return switch (result) {

@@ -39,18 +39,6 @@ public record OperationParameters(
         nodes = List.copyOf(requireNonNullElse(nodes, List.of()));
     }
 
-    /** Creates the parameters of an operation that involves no PostgreSQL server. */
-    public OperationParameters(
-            Optional<String> reason,
-            boolean force,
-            Optional<Integer> maxUnavailable,
-            List<NodeId> nodes,
-            Optional<Duration> timeout,
-            Optional<Duration> restartTimeout,
-            Optional<Duration> healthyTimeout) {
-        this(reason, force, maxUnavailable, nodes, timeout, restartTimeout, healthyTimeout, Optional.empty());
-    }
-
     /** Returns the form stored in the operation, which contains only JSON values. */
     public Map<String, Object> asMap() {
         return MAPPER.convertValue(this, new TypeReference<>() {});

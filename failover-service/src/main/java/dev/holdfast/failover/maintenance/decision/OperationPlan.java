@@ -2,8 +2,9 @@ package dev.holdfast.failover.maintenance.decision;
 
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
@@ -37,43 +38,39 @@ public sealed interface OperationPlan {
     }
 
     /** Plans the operation. If it targets one node, that node must belong to the cluster. */
-    static OperationPlan of(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
-        List<FieldError> unknownNodes = validateNodes(spec.parameters().nodes(), clusterSnapshot);
+    static OperationPlan of(OperationSpec spec, ClusterSnapshot snapshot) {
+        ClusterId cluster = snapshot.cluster().id();
+        List<FieldError> unknownNodes = validateNodes(spec.parameters().nodes(), snapshot);
         if (!unknownNodes.isEmpty()) {
             return new Rejected(
                     ProblemCode.VALIDATION_FAILED,
-                    "All nodes to restart must belong to cluster "
-                            + clusterSnapshot.cluster().id() + ".",
+                    "All nodes to restart must belong to cluster " + cluster + ".",
                     unknownNodes);
         }
         boolean isRollingRestart = spec.type() == OperationType.ROLLING_RESTART;
-        if (isRollingRestart && clusterSnapshot.cluster().settings().routesToPrimaryOnly()) {
+        if (isRollingRestart && snapshot.cluster().settings().routesToPrimaryOnly()) {
             return Rejected.of(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
                     "Rolling restart is not supported for %s, an active-passive cluster that is not PostgreSQL."
-                            .formatted(clusterSnapshot.cluster().id()));
+                            .formatted(cluster));
         }
         if (spec.type() == OperationType.RESTART
                 || (isRollingRestart
-                        && clusterSnapshot.cluster().settings().postgresql().isPresent())) {
-            return PostgresRestartPlanner.plan(spec, clusterSnapshot);
+                        && snapshot.cluster().settings().postgresql().isPresent())) {
+            return PostgresRestartPlanner.plan(spec, snapshot);
         }
         if (isRollingRestart && spec.parameters().primary().isPresent()) {
             return new Rejected(
                     ProblemCode.VALIDATION_FAILED,
-                    "%s has no primary.".formatted(clusterSnapshot.cluster().id()),
+                    "%s has no primary.".formatted(cluster),
                     List.of(new FieldError("primary", "applies only to PostgreSQL clusters; omit it")));
         }
-        List<Node> nodes = isRollingRestart
-                ? RestartOrder.of(clusterSnapshot, Set.copyOf(spec.parameters().nodes()))
-                : clusterSnapshot.nodes().stream()
-                        .filter(node -> spec.node().filter(node.id()::equals).isPresent())
-                        .toList();
+        List<Node> nodes = spec.targetNodes(snapshot);
         if (nodes.isEmpty()) {
             return Rejected.of(
                     ProblemCode.CLUSTER_NOT_READY,
                     "%s has no enabled node to restart; list nodes in \"nodes\" to restart them anyway."
-                            .formatted(clusterSnapshot.cluster().id()));
+                            .formatted(cluster));
         }
         if (spec.type() == OperationType.DRAIN && nodes.getFirst().adminState() == AdminState.MAINTENANCE) {
             return Rejected.of(
@@ -83,51 +80,44 @@ public sealed interface OperationPlan {
         }
         if (spec.node().isPresent()
                 && spec.type() != OperationType.ENABLE
-                && clusterSnapshot.roleOf(nodes.getFirst().id()) == NodeRole.PRIMARY) {
+                && snapshot.roleOf(nodes.getFirst().id()) == NodeRole.PRIMARY) {
             return Rejected.of(
                     ProblemCode.NODE_IS_PRIMARY,
                     "%s is the primary of %s and cannot be taken out of service; switch over to another node first."
-                            .formatted(
-                                    nodes.getFirst().id(),
-                                    clusterSnapshot.cluster().id()));
+                            .formatted(nodes.getFirst().id(), cluster));
         }
         List<OperationStep> steps = new ArrayList<>();
         for (Node node : nodes) {
             steps.addAll(StepKind.sequence(node.id(), stepKinds(spec.type(), node)));
         }
         boolean takesNodesOut = StepKind.of(steps.getFirst()) == StepKind.AWAIT_PEERS;
-        return takesNodesOut ? checkCapacity(spec, clusterSnapshot, nodes.getFirst(), steps) : new Ready(steps);
+        return takesNodesOut ? checkCapacity(spec, snapshot, nodes.getFirst(), steps) : new Ready(steps);
     }
 
     private static OperationPlan checkCapacity(
-            OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot, Node first, List<OperationStep> steps) {
-        long inService = ServingCapacity.peersInService(clusterSnapshot, first);
-        long needed = ServingCapacity.peersNeeded(clusterSnapshot, first, spec.parameters());
+            OperationSpec spec, ClusterSnapshot snapshot, Node first, List<OperationStep> steps) {
+        long inService = ServingCapacity.peersInService(snapshot, first);
+        long needed = ServingCapacity.peersNeeded(snapshot, first, spec.parameters());
         if (inService >= needed) {
             return new Ready(steps);
         }
-        if (inService == 0 && clusterSnapshot.takesTraffic(first)) {
+        if (inService == 0 && snapshot.takesTraffic(first)) {
             return Rejected.of(
                     ProblemCode.LAST_HEALTHY_NODE,
                     ("%s is the last serving node of %s. Bring another node into service first, or retry"
                                     + " with force=true and a reason.")
-                            .formatted(first.id(), clusterSnapshot.cluster().id()));
+                            .formatted(first.id(), snapshot.cluster().id()));
         }
         return Rejected.of(
                 ProblemCode.CLUSTER_NOT_READY,
                 ("%d nodes of %s other than %s are serving traffic, but %d are required; out of service: %s."
                                 + " Restore them, increase maxUnavailable, or retry with force=true and a reason.")
-                        .formatted(
-                                inService,
-                                clusterSnapshot.cluster().id(),
-                                first.id(),
-                                needed,
-                                outOfService(clusterSnapshot)));
+                        .formatted(inService, snapshot.cluster().id(), first.id(), needed, outOfService(snapshot)));
     }
 
-    private static String outOfService(ClusterState.ClusterSnapshot clusterSnapshot) {
-        return clusterSnapshot.nodes().stream()
-                .filter(node -> !clusterSnapshot.takesTraffic(node))
+    private static String outOfService(ClusterSnapshot snapshot) {
+        return snapshot.nodes().stream()
+                .filter(node -> !snapshot.takesTraffic(node))
                 .map(node -> node.id().value())
                 .collect(Collectors.joining(", "));
     }
@@ -162,16 +152,15 @@ public sealed interface OperationPlan {
         };
     }
 
-    private static List<FieldError> validateNodes(
-            List<NodeId> requested, ClusterState.ClusterSnapshot clusterSnapshot) {
-        Set<NodeId> known = clusterSnapshot.nodes().stream().map(Node::id).collect(Collectors.toSet());
+    private static List<FieldError> validateNodes(List<NodeId> requested, ClusterSnapshot snapshot) {
+        Set<NodeId> known = snapshot.nodes().stream().map(Node::id).collect(Collectors.toSet());
         List<FieldError> errors = new ArrayList<>();
         for (int index = 0; index < requested.size(); index++) {
             if (!known.contains(requested.get(index))) {
                 errors.add(new FieldError(
                         "nodes[" + index + "]",
                         requested.get(index) + " is not a node of "
-                                + clusterSnapshot.cluster().id()));
+                                + snapshot.cluster().id()));
             }
         }
         return errors;

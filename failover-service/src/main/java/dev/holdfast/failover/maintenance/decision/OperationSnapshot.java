@@ -1,6 +1,6 @@
 package dev.holdfast.failover.maintenance.decision;
 
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param gateways the addresses of all gateways
  */
 public record OperationSnapshot(
-        Optional<ClusterState.ClusterSnapshot> cluster,
+        Optional<ClusterSnapshot> cluster,
         List<String> gateways,
         OperationObservations observations,
         OperationTimeouts timeouts) {

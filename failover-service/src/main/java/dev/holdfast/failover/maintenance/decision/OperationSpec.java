@@ -2,8 +2,11 @@ package dev.holdfast.failover.maintenance.decision;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Node;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A requested operation.
@@ -15,5 +18,14 @@ public record OperationSpec(OperationType type, Optional<NodeId> node, Operation
     /** Returns the lock of operations that change the cluster's nodes. It also excludes switchovers by operators. */
     public static List<String> locks(ClusterId cluster) {
         return List.of("nodes/" + cluster);
+    }
+
+    /** Returns the nodes that the operation changes, in order. */
+    List<Node> targetNodes(ClusterSnapshot snapshot) {
+        return type == OperationType.ROLLING_RESTART
+                ? RestartOrder.of(snapshot, Set.copyOf(parameters.nodes()))
+                : snapshot.nodes().stream()
+                        .filter(member -> node.equals(Optional.of(member.id())))
+                        .toList();
     }
 }

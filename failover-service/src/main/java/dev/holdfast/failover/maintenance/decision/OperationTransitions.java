@@ -1,5 +1,9 @@
 package dev.holdfast.failover.maintenance.decision;
 
+import static dev.holdfast.platform.store.operation.StepState.FAILED;
+import static dev.holdfast.platform.store.operation.StepState.SKIPPED;
+import static dev.holdfast.platform.store.operation.StepState.SUCCEEDED;
+
 import dev.holdfast.platform.store.operation.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,94 +25,69 @@ final class OperationTransitions {
     private static List<StepTransition> transitions() {
         Builder table = new Builder();
         table.of(StepKind.AWAIT_PEERS)
-                .addFromRunning(StepGuard.STOPPING, StepState.SKIPPED, "the node is left unchanged")
-                .addFromRunning(StepGuard.ENOUGH_PEERS, StepState.SUCCEEDED, "the other nodes can handle the load")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "removing this node would reduce availability");
+                .add(StepGuard.STOPPING, SKIPPED, "the node is left unchanged")
+                .add(StepGuard.ENOUGH_PEERS, SUCCEEDED, "the other nodes can handle the load")
+                .add(StepGuard.TIMED_OUT, FAILED, "removing this node would reduce availability");
         table.of(StepKind.DRAIN)
-                .addFromRunning(
-                        StepGuard.CHANGED_EXTERNALLY,
-                        StepState.FAILED,
-                        "the user who took the node out of service must enable it")
-                .addFromRunning(StepGuard.IS_DRAINING, StepState.SUCCEEDED, "the admin state is stored")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the admin state could not be set");
+                .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "the user who took the node out of service must enable it")
+                .add(StepGuard.IS_DRAINING, SUCCEEDED, "the admin state is stored")
+                .add(StepGuard.TIMED_OUT, FAILED, "the admin state could not be set");
         table.of(StepKind.AWAIT_IDLE)
-                .addFromRunning(StepGuard.STOPPING, StepState.SKIPPED, "the node returns to service")
-                .addFromRunning(
-                        StepGuard.CHANGED_EXTERNALLY,
-                        StepState.FAILED,
-                        "the node was enabled again or is already in maintenance")
-                .addFromRunning(StepGuard.GATEWAYS_IDLE, StepState.SUCCEEDED, "the node has no in-flight requests")
-                .addFromRunning(StepGuard.TIMED_OUT_WITHOUT_GATEWAYS, StepState.FAILED, "the drain cannot be verified")
-                .addFromRunning(
+                .add(StepGuard.STOPPING, SKIPPED, "the node returns to service")
+                .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "the node was enabled again or is already in maintenance")
+                .add(StepGuard.GATEWAYS_IDLE, SUCCEEDED, "the node has no in-flight requests")
+                .add(StepGuard.TIMED_OUT_WITHOUT_GATEWAYS, FAILED, "the drain cannot be verified")
+                .add(
                         StepGuard.TIMED_OUT,
-                        StepState.SUCCEEDED,
+                        SUCCEEDED,
                         "the drain timeout elapsed; remaining requests may be interrupted");
         table.of(StepKind.MAINTENANCE)
-                .addFromRunning(StepGuard.CHANGED_EXTERNALLY, StepState.FAILED, "the node was enabled again")
-                .addFromRunning(StepGuard.IS_IN_MAINTENANCE, StepState.SUCCEEDED, "the admin state is stored")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the admin state could not be set");
+                .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "the node was enabled again")
+                .add(StepGuard.IS_IN_MAINTENANCE, SUCCEEDED, "the admin state is stored")
+                .add(StepGuard.TIMED_OUT, FAILED, "the admin state could not be set");
         table.of(StepKind.RESTART)
-                .addFromRunning(
-                        StepGuard.CHANGED_EXTERNALLY,
-                        StepState.FAILED,
-                        "the node could receive requests during the restart")
-                .addFromRunning(
-                        StepGuard.RESTART_COMPLETED, StepState.SUCCEEDED, "further responses come from the new process")
-                .addFromRunning(StepGuard.RESTART_REJECTED, StepState.FAILED, "a retry would not succeed")
-                .addFromRunning(
+                .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "the node could receive requests during the restart")
+                .add(StepGuard.RESTART_COMPLETED, SUCCEEDED, "further responses come from the new process")
+                .add(StepGuard.RESTART_REJECTED, FAILED, "a retry would not succeed")
+                .add(
                         StepGuard.STOPPING_BEFORE_CONFIRMATION,
-                        StepState.SKIPPED,
+                        SKIPPED,
                         "the restart is unconfirmed, so the health checks decide")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the node was not restarted in time");
+                .add(StepGuard.TIMED_OUT, FAILED, "the node was not restarted in time");
         table.of(StepKind.AWAIT_HEALTHY)
-                .addFromRunning(
-                        StepGuard.CHANGED_EXTERNALLY,
-                        StepState.FAILED,
-                        "the node could receive requests before it is healthy")
-                .addFromRunning(StepGuard.CHECKS_PASSED, StepState.SUCCEEDED, "the restarted node is healthy")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the restarted node is not healthy");
+                .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "the node could receive requests before it is healthy")
+                .add(StepGuard.CHECKS_PASSED, SUCCEEDED, "the restarted node is healthy")
+                .add(StepGuard.TIMED_OUT, FAILED, "the restarted node is not healthy");
         table.of(StepKind.ENABLE)
-                .addFromRunning(StepGuard.IS_ENABLED, StepState.SUCCEEDED, "the admin state is stored")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the admin state could not be set");
+                .add(StepGuard.IS_ENABLED, SUCCEEDED, "the admin state is stored")
+                .add(StepGuard.TIMED_OUT, FAILED, "the admin state could not be set");
         table.of(StepKind.AWAIT_TRAFFIC)
-                .addFromRunning(
-                        StepGuard.CHANGED_EXTERNALLY, StepState.FAILED, "another user took the node out of service")
-                .addFromRunning(StepGuard.IS_READY, StepState.SUCCEEDED, "the node is serving again")
-                .addFromRunning(
-                        StepGuard.STOPPING, StepState.SKIPPED, "the node will serve when it passes its health checks")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the node did not return to service");
+                .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "another user took the node out of service")
+                .add(StepGuard.IS_READY, SUCCEEDED, "the node is serving again")
+                .add(StepGuard.STOPPING, SKIPPED, "the node will serve when it passes its health checks")
+                .add(StepGuard.TIMED_OUT, FAILED, "the node did not return to service");
         table.of(StepKind.WITHDRAW)
-                .addFromRunning(StepGuard.IS_READY, StepState.SKIPPED, "the node is serving, so it stays enabled")
-                .addFromRunning(
-                        StepGuard.IS_IN_MAINTENANCE,
-                        StepState.SUCCEEDED,
-                        "the node cannot return to service unattended")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the admin state could not be set");
+                .add(StepGuard.IS_READY, SKIPPED, "the node is serving, so it stays enabled")
+                .add(StepGuard.IS_IN_MAINTENANCE, SUCCEEDED, "the node cannot return to service unattended")
+                .add(StepGuard.TIMED_OUT, FAILED, "the admin state could not be set");
         table.of(StepKind.AWAIT_STANDBYS)
-                .addFromRunning(StepGuard.STOPPING, StepState.SKIPPED, "the server is left unchanged")
-                .addFromRunning(
-                        StepGuard.SAFE_TO_STOP, StepState.SUCCEEDED, "the other standbys can acknowledge writes")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "stopping this server would block writes");
+                .add(StepGuard.STOPPING, SKIPPED, "the server is left unchanged")
+                .add(StepGuard.SAFE_TO_STOP, SUCCEEDED, "the other standbys can acknowledge writes")
+                .add(StepGuard.TIMED_OUT, FAILED, "stopping this server would block writes");
         table.of(StepKind.SWITCH_OVER)
-                .addFromRunning(StepGuard.SWITCHED_OVER, StepState.SUCCEEDED, "the node is now a standby")
-                .addFromRunning(StepGuard.STOPPING_AS_PRIMARY, StepState.SKIPPED, "the node remains the primary")
-                .addFromRunning(
-                        StepGuard.SWITCHOVER_CANCELED, StepState.FAILED, "another attempt would interrupt writes again")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "no other node became the primary");
+                .add(StepGuard.SWITCHED_OVER, SUCCEEDED, "the node is now a standby")
+                .add(StepGuard.STOPPING_AS_PRIMARY, SKIPPED, "the node remains the primary")
+                .add(StepGuard.SWITCHOVER_CANCELED, FAILED, "another attempt would interrupt writes again")
+                .add(StepGuard.TIMED_OUT, FAILED, "no other node became the primary");
         table.of(StepKind.RESTART_SERVER)
-                .addFromRunning(
-                        StepGuard.SERVER_RESTARTED, StepState.SUCCEEDED, "the agent reported the restarted server")
-                .addFromRunning(StepGuard.SERVER_RESTART_ABORTED, StepState.FAILED, "the restart is no longer pending")
-                .addFromRunning(
-                        StepGuard.BECAME_PRIMARY, StepState.FAILED, "restarting the node now would interrupt writes")
-                .addFromRunning(StepGuard.TIMED_OUT, StepState.FAILED, "the restart request was not accepted");
+                .add(StepGuard.SERVER_RESTARTED, SUCCEEDED, "the agent reported the restarted server")
+                .add(StepGuard.SERVER_RESTART_ABORTED, FAILED, "the restart is no longer pending")
+                .add(StepGuard.BECAME_PRIMARY, FAILED, "restarting the node now would interrupt writes")
+                .add(StepGuard.TIMED_OUT, FAILED, "the restart request was not accepted");
         table.of(StepKind.AWAIT_REPLICATION)
-                .addFromRunning(StepGuard.IS_REPLICATING, StepState.SUCCEEDED, "the next server can be stopped")
-                .addFromRunning(StepGuard.STOPPING, StepState.SKIPPED, "the node will resume replication when it can")
-                .addFromRunning(
-                        StepGuard.TIMED_OUT,
-                        StepState.FAILED,
-                        "no other server may be stopped until this one recovers");
+                .add(StepGuard.IS_REPLICATING, SUCCEEDED, "the next server can be stopped")
+                .add(StepGuard.STOPPING, SKIPPED, "the node will resume replication when it can")
+                .add(StepGuard.TIMED_OUT, FAILED, "no other server may be stopped until this one recovers");
         return table.transitions;
     }
 
@@ -120,10 +99,10 @@ final class OperationTransitions {
 
         Builder of(StepKind next) {
             kind = next;
-            return addFromRunning(StepGuard.NODE_DELETED, StepState.FAILED, "the step cannot be completed");
+            return add(StepGuard.NODE_DELETED, FAILED, "the step cannot be completed");
         }
 
-        Builder addFromRunning(StepGuard guard, StepState to, String reason) {
+        Builder add(StepGuard guard, StepState to, String reason) {
             transitions.add(new StepTransition(kind, guard, to, reason));
             return this;
         }

@@ -5,13 +5,12 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.failover.maintenance.decision.OperationPlan.Ready;
 import dev.holdfast.failover.maintenance.decision.OperationPlan.Rejected;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Plans the restart of one or all PostgreSQL servers of a cluster: standbys first, the primary last. */
@@ -19,9 +18,9 @@ final class PostgresRestartPlanner {
 
     private PostgresRestartPlanner() {}
 
-    static OperationPlan plan(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
-        ClusterId cluster = clusterSnapshot.cluster().id();
-        if (clusterSnapshot.cluster().settings().postgresql().isEmpty()) {
+    static OperationPlan plan(OperationSpec spec, ClusterSnapshot snapshot) {
+        ClusterId cluster = snapshot.cluster().id();
+        if (snapshot.cluster().settings().postgresql().isEmpty()) {
             return Rejected.of(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
                     "%s is not a PostgreSQL cluster; use rolling-restart to restart its nodes by hook or manually."
@@ -33,15 +32,15 @@ final class PostgresRestartPlanner {
                     "The servers of a PostgreSQL cluster are restarted one at a time.",
                     List.of(new FieldError("maxUnavailable", "must be 1 for a PostgreSQL cluster; omit it")));
         }
-        ReplicationStatus replicationStatus = ReplicationStatus.of(clusterSnapshot);
-        if (replicationStatus.record().isEmpty()) {
+        ReplicationStatus status = ReplicationStatus.of(snapshot);
+        if (status.record().isEmpty()) {
             return Rejected.of(
                     ProblemCode.CLUSTER_NOT_READY,
                     "%s has no primary yet; see GET /api/v1/clusters/%s/explain for the reason."
                             .formatted(cluster, cluster));
         }
-        List<Node> nodes = nodesToRestart(spec, clusterSnapshot).stream()
-                .sorted(Comparator.comparing(node -> replicationStatus.isPrimary(node.id())))
+        List<Node> nodes = spec.targetNodes(snapshot).stream()
+                .sorted(Comparator.comparing(node -> status.isPrimary(node.id())))
                 .toList();
         if (nodes.isEmpty()) {
             return Rejected.of(
@@ -50,16 +49,16 @@ final class PostgresRestartPlanner {
                             .formatted(cluster));
         }
         Node first = nodes.getFirst();
-        if (!replicationStatus.canStop(first.id(), spec.parameters().force())) {
+        if (!status.canStop(first.id(), spec.parameters().force())) {
             return Rejected.of(
                     ProblemCode.CLUSTER_NOT_READY,
                     ("PostgreSQL on %s cannot be stopped safely now: %s. Wait, restore other standbys, or retry"
                                     + " with force=true and a reason if writes may block while a standby restarts.")
-                            .formatted(first.id(), replicationStatus.describe()));
+                            .formatted(first.id(), status.describe()));
         }
         List<OperationStep> steps = new ArrayList<>();
         for (Node node : nodes) {
-            boolean switchOver = replicationStatus.isPrimary(node.id())
+            boolean switchOver = status.isPrimary(node.id())
                     && spec.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER;
             List<StepKind> kinds = Stream.of(
                             StepKind.AWAIT_STANDBYS,
@@ -71,13 +70,5 @@ final class PostgresRestartPlanner {
             steps.addAll(StepKind.sequence(node.id(), kinds));
         }
         return new Ready(steps);
-    }
-
-    private static List<Node> nodesToRestart(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
-        return spec.type() == OperationType.ROLLING_RESTART
-                ? RestartOrder.of(clusterSnapshot, Set.copyOf(spec.parameters().nodes()))
-                : clusterSnapshot.nodes().stream()
-                        .filter(node -> spec.node().filter(node.id()::equals).isPresent())
-                        .toList();
     }
 }

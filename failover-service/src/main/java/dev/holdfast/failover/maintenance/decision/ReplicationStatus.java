@@ -6,7 +6,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.operation.OperationId;
 import java.util.Optional;
 
@@ -16,8 +16,8 @@ import java.util.Optional;
  */
 record ReplicationStatus(Optional<PrimaryRecord> record) {
 
-    static ReplicationStatus of(ClusterState.ClusterSnapshot clusterSnapshot) {
-        return new ReplicationStatus(clusterSnapshot.primary().map(ClusterPrimary::record));
+    static ReplicationStatus of(ClusterSnapshot snapshot) {
+        return new ReplicationStatus(snapshot.primary().map(ClusterPrimary::record));
     }
 
     boolean isPrimary(NodeId node) {

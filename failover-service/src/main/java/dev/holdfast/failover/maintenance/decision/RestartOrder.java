@@ -1,7 +1,7 @@
 package dev.holdfast.failover.maintenance.decision;
 
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.util.Comparator;
 import java.util.List;
@@ -20,10 +20,10 @@ public final class RestartOrder {
      * Sorts the requested nodes, or all enabled nodes if none is requested. A node that an operator took out of service
      * is included only if requested.
      */
-    public static List<Node> of(ClusterState.ClusterSnapshot clusterSnapshot, Set<NodeId> requested) {
-        return clusterSnapshot.nodes().stream()
+    public static List<Node> of(ClusterSnapshot snapshot, Set<NodeId> requested) {
+        return snapshot.nodes().stream()
                 .filter(node -> requested.isEmpty() ? ServingCapacity.isEnabled(node) : requested.contains(node.id()))
-                .sorted(Comparator.comparing((Node node) -> clusterSnapshot.takesTraffic(node))
+                .sorted(Comparator.comparing((Node node) -> snapshot.takesTraffic(node))
                         .thenComparing(Node::region)
                         .thenComparing(Node::zone)
                         .thenComparing(Node::id))

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.maintenance.decision;
 
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
@@ -15,25 +15,22 @@ final class ServingCapacity {
         return node.adminState() == AdminState.ENABLED;
     }
 
-    /**
-     * Returns whether the node is back in service. This includes a node of weight 0, although it receives no traffic.
-     */
-    static boolean isReady(ClusterState.ClusterSnapshot clusterSnapshot, Node node) {
+    /** Returns whether the node is back in service, even if it receives no traffic because its weight is 0. */
+    static boolean isReady(ClusterSnapshot snapshot, Node node) {
         return isEnabled(node)
-                && node.phase(clusterSnapshot.cluster().settings(), clusterSnapshot.healthOf(node.id()))
-                        == NodePhase.SERVING
-                && clusterSnapshot.healthOf(node.id()).map(NodeHealth::routable).orElse(false);
+                && node.phase(snapshot.cluster().settings(), snapshot.healthOf(node.id())) == NodePhase.SERVING
+                && snapshot.healthOf(node.id()).map(NodeHealth::routable).orElse(false);
     }
 
     /** Returns how many nodes other than {@code node} serve traffic. */
-    static long peersInService(ClusterState.ClusterSnapshot clusterSnapshot, Node node) {
-        return clusterSnapshot.nodes().stream()
-                .filter(peer -> !peer.id().equals(node.id()) && clusterSnapshot.takesTraffic(peer))
+    static long peersInService(ClusterSnapshot snapshot, Node node) {
+        return snapshot.nodes().stream()
+                .filter(peer -> !peer.id().equals(node.id()) && snapshot.takesTraffic(peer))
                 .count();
     }
 
-    static long peersNeeded(ClusterState.ClusterSnapshot clusterSnapshot, Node node, OperationParameters parameters) {
-        return peersNeeded(clusterSnapshot.takesTraffic(node), trafficNodeCount(clusterSnapshot), parameters);
+    static long peersNeeded(ClusterSnapshot snapshot, Node node, OperationParameters parameters) {
+        return peersNeeded(snapshot.takesTraffic(node), trafficNodeCount(snapshot), parameters);
     }
 
     /**
@@ -52,14 +49,11 @@ final class ServingCapacity {
         return Math.max(byBudget, byLastNodeRule);
     }
 
-    /**
-     * Counts the nodes that have a share of the traffic, which excludes inactive spares and nodes that are turned off.
-     */
-    static long trafficNodeCount(ClusterState.ClusterSnapshot clusterSnapshot) {
-        return clusterSnapshot.nodes().stream()
-                .filter(node -> node.weight() > 0
-                        && !clusterSnapshot.isInactiveSpare(node)
-                        && !clusterSnapshot.isInDisabledRegion(node))
+    /** Counts the nodes that have a share of the traffic, which excludes inactive spares and disabled regions. */
+    static long trafficNodeCount(ClusterSnapshot snapshot) {
+        return snapshot.nodes().stream()
+                .filter(node ->
+                        node.weight() > 0 && !snapshot.isInactiveSpare(node) && !snapshot.isInDisabledRegion(node))
                 .count();
     }
 }

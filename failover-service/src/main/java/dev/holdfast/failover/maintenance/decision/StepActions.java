@@ -35,10 +35,10 @@ final class StepActions {
 
     /** Returns no action while a switchover is in progress, because the primary record is not stable then. */
     private static Optional<Action> switchOver(NodeStep context, Node node) {
-        ReplicationStatus replicationStatus = context.replicationStatus();
-        return Optional.of(node.id())
-                .filter(replicationStatus::isStablePrimary)
-                .map(id -> new Action.SwitchOver(id, node.cluster(), replicationStatus.epoch(), reason(context)));
+        ReplicationStatus status = context.replicationStatus();
+        return status.isStablePrimary(node.id())
+                ? Optional.of(new Action.SwitchOver(node.id(), node.cluster(), status.epoch(), reason(context)))
+                : Optional.empty();
     }
 
     private static Optional<Action> restartServer(NodeStep context, Node node) {

@@ -27,8 +27,7 @@ enum StepGuard {
     IS_ENABLED("the node is ENABLED", context -> context.hasAdminState(AdminState.ENABLED)),
     CHANGED_EXTERNALLY("another user changed the node's admin state", NodeStep::isChangedExternally),
     GATEWAYS_IDLE("every gateway has applied the change and has no in-flight requests to the node", context -> {
-        Map<String, GatewayResult> results =
-                context.snapshot().observations().gateways().getOrDefault(context.nodeId(), Map.of());
+        Map<String, GatewayResult> results = context.observations().gateways().getOrDefault(context.nodeId(), Map.of());
         Optional<Node> node = context.node();
         return !context.snapshot().gateways().isEmpty()
                 && node.isPresent()
@@ -41,7 +40,7 @@ enum StepGuard {
             "the restart hook rejected the request",
             context -> restartResult(context) instanceof RestartResult.Rejected),
     CHECKS_PASSED("the node passed `rise` consecutive health checks since its restart", context -> {
-        CheckHistory checkHistory = context.snapshot().observations().checksOf(context.nodeId());
+        CheckHistory checkHistory = context.observations().checksOf(context.nodeId());
         return checkHistory.successes() >= context.healthCheck().rise()
                 && checkHistory
                         .firstRequestedAt()
@@ -117,6 +116,6 @@ enum StepGuard {
     }
 
     private static @Nullable RestartResult restartResult(NodeStep context) {
-        return context.snapshot().observations().restarts().get(context.nodeId());
+        return context.observations().restarts().get(context.nodeId());
     }
 }

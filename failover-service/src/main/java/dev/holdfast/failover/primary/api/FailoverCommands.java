@@ -5,6 +5,7 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.api.replication.ReplicationView;
 import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.primary.PrimaryDecision;
 import dev.holdfast.failover.primary.PrimaryDecisionInput;
@@ -23,12 +24,13 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
@@ -76,72 +78,54 @@ public final class FailoverCommands {
                                 + "/explain for the reason."));
     }
 
-    /**
-     * Returns the cluster.
-     *
-     * @throws ProblemException if it does not exist or is not active-passive
-     */
-    static ClusterState.ClusterSnapshot requireActivePassiveCluster(StateView view, ClusterId cluster) {
-        ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster)
+    static ClusterSnapshot requireActivePassiveCluster(StateView view, ClusterId cluster) {
+        ClusterSnapshot snapshot = view.clusterSnapshot(cluster)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
-        if (clusterSnapshot.cluster().settings().failoverPolicy().isEmpty()) {
+        if (snapshot.cluster().settings().failoverPolicy().isEmpty()) {
             throw new ProblemException(
                     ProblemCode.NO_PRIMARY, "Cluster " + cluster + " has no primary because it is not active-passive.");
         }
-        return clusterSnapshot;
+        return snapshot;
     }
 
-    /**
-     * Returns the cluster.
-     *
-     * @throws ProblemException if it is not a PostgreSQL cluster
-     */
-    static ClusterState.ClusterSnapshot requirePostgresCluster(StateView view, ClusterId cluster) {
-        ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
-        if (clusterSnapshot.cluster().settings().postgresql().isEmpty()) {
+    static ClusterSnapshot requirePostgresCluster(StateView view, ClusterId cluster) {
+        ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
+        if (snapshot.cluster().settings().postgresql().isEmpty()) {
             throw new ProblemException(
                     ProblemCode.WRONG_KIND_OF_CLUSTER, "Cluster " + cluster + " is not a PostgreSQL cluster.");
         }
-        return clusterSnapshot;
+        return snapshot;
     }
 
     /** Queries the agents of the cluster. This can be slow, so call it outside of store transactions. */
-    public ClusterAgentClient.StatusResponses queryAgents(ClusterId cluster) {
-        ClusterState.ClusterSnapshot clusterSnapshot = store.read(view -> requireActivePassiveCluster(view, cluster));
+    public StatusResponses queryAgents(ClusterId cluster) {
+        ClusterSnapshot snapshot = store.read(view -> requireActivePassiveCluster(view, cluster));
+        FailoverPolicy policy = snapshot.cluster().settings().failoverPolicy().orElseThrow();
         // Leave half of the freshness period for the decision that uses the reports.
-        Duration timeout = clusterSnapshot
-                .cluster()
-                .settings()
-                .failoverPolicy()
-                .orElseThrow()
-                .timing()
-                .freshness()
-                .dividedBy(2);
-        return agents.queryStatus(NodeAddresses.of(clusterSnapshot.nodes()), timeout);
+        Duration timeout = policy.timing().freshness().dividedBy(2);
+        return agents.queryStatus(NodeAddresses.of(snapshot.nodes()), timeout);
     }
 
     /** The nodes of a webhook cluster cannot be queried, so their reports are derived from the store. */
-    private Map<NodeId, AgentReport> agentReports(
-            ClusterState.ClusterSnapshot clusterSnapshot, ClusterAgentClient.StatusResponses responses) {
-        if (clusterSnapshot.cluster().settings().webhook().isEmpty()) {
+    private Map<NodeId, AgentReport> agentReports(ClusterSnapshot snapshot, StatusResponses responses) {
+        if (snapshot.cluster().settings().webhook().isEmpty()) {
             return agents.toDecisionReports(responses);
         }
-        return clusterSnapshot
-                .primary()
-                .map(requirePrimary -> SyntheticAgentReports.fromRecord(clusterSnapshot, requirePrimary.record()))
+        return snapshot.primary()
+                .map(stored -> SyntheticAgentReports.fromRecord(snapshot, stored.record()))
                 .orElse(Map.of());
     }
 
     /** The result of a request: the resulting primary state and the rejection, if any. */
-    public record Outcome(ClusterPrimary requirePrimary, Optional<Rejection> rejection, List<String> warnings) {
+    public record Outcome(ClusterPrimary stored, Optional<Rejection> rejection, List<String> warnings) {
 
-        Outcome(ClusterPrimary requirePrimary, Optional<Rejection> rejection) {
-            this(requirePrimary, rejection, List.of());
+        Outcome(ClusterPrimary stored, Optional<Rejection> rejection) {
+            this(stored, rejection, List.of());
         }
 
-        static Outcome accepted(ClusterPrimary requirePrimary) {
-            return new Outcome(requirePrimary, Optional.empty());
+        static Outcome accepted(ClusterPrimary stored) {
+            return new Outcome(stored, Optional.empty());
         }
     }
 
@@ -159,17 +143,13 @@ public final class FailoverCommands {
      * @throws ProblemException if the target is not a node of the cluster
      */
     public Outcome applyRequest(
-            StateChange change,
-            ClusterId cluster,
-            ClusterAgentClient.StatusResponses responses,
-            RequestTemplate template) {
+            StateChange change, ClusterId cluster, StatusResponses responses, RequestTemplate template) {
         ClusterPrimary stored = requirePrimary(change, cluster);
-        ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(change, cluster);
+        ClusterSnapshot snapshot = requireActivePassiveCluster(change, cluster);
         OperatorRequest request = template.factory()
                 .apply(template.epoch().orElse(stored.record().fencingToken().epoch()));
-        request.promotionTarget().ifPresent(target -> requireMember(clusterSnapshot, target));
-        PrimaryDecisionInput input = PrimaryDecisionInput.of(
-                        change, clusterSnapshot, agentReports(clusterSnapshot, responses))
+        request.promotionTarget().ifPresent(target -> requireMember(snapshot, target));
+        PrimaryDecisionInput input = PrimaryDecisionInput.of(change, snapshot, agentReports(snapshot, responses))
                 .withRequest(request);
         FailoverDecision decision = decider.decide(input.toSnapshot(stored));
         boolean isStaleRecord = decision.rejection()
@@ -199,11 +179,8 @@ public final class FailoverCommands {
                         change,
                         stored.with(adopt.record()).withHooks(stored.hooks().withoutActiveFailover()),
                         operator));
-            case BootstrapDecision.Wait waiting -> {
-                Rejection rejection = new Rejection(Rejection.Code.STALE_RECORD, waiting.reason());
-                PrimaryJournal.recordEvent(change, stored, EventType.FAILOVER_REJECTED, operator, rejection.toString());
-                yield new Outcome(stored, Optional.of(rejection));
-            }
+            case BootstrapDecision.Wait waiting ->
+                reject(change, stored, operator, new Rejection(Rejection.Code.STALE_RECORD, waiting.reason()));
             case BootstrapDecision.Create create ->
                 throw new IllegalStateException("Adopting a primary must not create a database: " + create);
             case BootstrapDecision.Start start ->
@@ -211,22 +188,15 @@ public final class FailoverCommands {
         };
     }
 
-    /**
-     * Applies a request from an internal caller. A rejection is returned but not journaled, because the caller retries.
-     */
+    /** Applies an internal request. A rejection is returned but not journaled, because the caller retries. */
     public Optional<Rejection> submit(ClusterId cluster, OperatorRequest request) {
-        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        StatusResponses responses = queryAgents(cluster);
         Function<StateChange, Outcome> work = change -> applyRequest(
                 change, cluster, responses, new RequestTemplate(Optional.of(request.epoch()), epoch -> request));
         Optional<Rejection> rejected = store.dryRun(work).rejection();
         return rejected.isPresent() ? rejected : store.change(work).rejection();
     }
 
-    /**
-     * Checks that the node belongs to the PostgreSQL cluster.
-     *
-     * @throws ProblemException if it does not
-     */
     static void requirePostgresNode(StateView view, ClusterId cluster, NodeId node) {
         if (requirePostgresCluster(view, cluster).nodes().stream().map(Node::id).noneMatch(node::equals)) {
             throw new ProblemException(
@@ -234,13 +204,13 @@ public final class FailoverCommands {
         }
     }
 
-    private static void requireMember(ClusterState.ClusterSnapshot clusterSnapshot, NodeId target) {
-        List<NodeId> nodes = clusterSnapshot.nodes().stream().map(Node::id).toList();
+    private static void requireMember(ClusterSnapshot snapshot, NodeId target) {
+        List<NodeId> nodes = snapshot.nodes().stream().map(Node::id).toList();
         if (!nodes.contains(target)) {
             throw ProblemException.ofField(
                     ProblemCode.VALIDATION_FAILED,
                     "target",
-                    "must be a node of cluster " + clusterSnapshot.cluster().id() + ": "
+                    "must be a node of cluster " + snapshot.cluster().id() + ": "
                             + nodes.stream().map(NodeId::value).collect(Collectors.joining(", ")) + " (got " + target
                             + ")");
         }
@@ -265,13 +235,7 @@ public final class FailoverCommands {
         request.target().ifPresent(target -> requireMember(requireActivePassiveCluster(change, cluster), target));
         Optional<Rejection> rejected = scheduleRejection(stored, request);
         if (rejected.isPresent()) {
-            PrimaryJournal.recordEvent(
-                    change,
-                    stored,
-                    EventType.FAILOVER_REJECTED,
-                    caller,
-                    rejected.get().toString());
-            return new Outcome(stored, rejected);
+            return reject(change, stored, caller, rejected.get());
         }
         ScheduledSwitchover scheduled = new ScheduledSwitchover(
                 at,
@@ -288,6 +252,11 @@ public final class FailoverCommands {
                         + scheduled.target().map(NodeId::value).orElse("the best standby") + " for " + at
                         + (scheduled.reason().isBlank() ? "" : ": " + scheduled.reason()));
         return Outcome.accepted(change.put(stored.withScheduled(Optional.of(scheduled))));
+    }
+
+    private static Outcome reject(StateChange change, ClusterPrimary stored, String caller, Rejection rejection) {
+        PrimaryJournal.recordEvent(change, stored, EventType.FAILOVER_REJECTED, caller, rejection.toString());
+        return new Outcome(stored, Optional.of(rejection));
     }
 
     private static Optional<Rejection> scheduleRejection(ClusterPrimary stored, SwitchoverRequest request) {
@@ -308,7 +277,6 @@ public final class FailoverCommands {
                                 + "; cancel it with POST /switchover/cancel"));
     }
 
-    /** Cancels the scheduled switchover. */
     static Outcome cancelScheduledSwitchover(StateChange change, ClusterId cluster, String caller) {
         ClusterPrimary stored = requirePrimary(change, cluster);
         Optional<ScheduledSwitchover> scheduled = stored.scheduled();
@@ -316,8 +284,7 @@ public final class FailoverCommands {
             Rejection rejection = new Rejection(
                     Rejection.Code.NO_FAILOVER_IN_PROGRESS,
                     "no switchover is scheduled; use POST /failover/cancel for one that has started");
-            PrimaryJournal.recordEvent(change, stored, EventType.FAILOVER_REJECTED, caller, rejection.toString());
-            return new Outcome(stored, Optional.of(rejection));
+            return reject(change, stored, caller, rejection);
         }
         PrimaryJournal.recordEvent(
                 change,
@@ -349,13 +316,13 @@ public final class FailoverCommands {
     }
 
     ReplicationView queryReplication(ClusterId cluster) {
-        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
-            ClusterState.ClusterSnapshot clusterSnapshot = requirePostgresCluster(view, cluster);
+            ClusterSnapshot snapshot = requirePostgresCluster(view, cluster);
             NodeId primary =
                     requirePrimary(view, cluster).record().primaryState().primary();
             Map<NodeId, Long> lags = ReplicationLag.bytesByStandby(flushLsns(responses), primary);
-            List<ReplicationView.Standby> standbys = clusterSnapshot.nodes().stream()
+            List<ReplicationView.Standby> standbys = snapshot.nodes().stream()
                     .filter(node -> !node.id().equals(primary))
                     .map(node -> new ReplicationView.Standby(
                             node.id(),
@@ -365,7 +332,7 @@ public final class FailoverCommands {
                                     .flatMap(report -> report.upstream())
                                     .isPresent()))
                     .toList();
-            RegionId region = clusterSnapshot.nodes().stream()
+            RegionId region = snapshot.nodes().stream()
                     .filter(node -> node.id().equals(primary))
                     .map(Node::region)
                     .findFirst()
@@ -376,7 +343,7 @@ public final class FailoverCommands {
         });
     }
 
-    private static Map<NodeId, Lsn> flushLsns(ClusterAgentClient.StatusResponses responses) {
+    private static Map<NodeId, Lsn> flushLsns(StatusResponses responses) {
         Map<NodeId, Lsn> flushed = new HashMap<>();
         responses
                 .reports()
@@ -386,64 +353,52 @@ public final class FailoverCommands {
     }
 
     FailoverReadiness assessReadiness(ClusterId cluster) {
-        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
-            ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
-            return decider.readiness(
-                    PrimaryDecisionInput.of(view, clusterSnapshot, agentReports(clusterSnapshot, responses))
-                            .toSnapshot(requirePrimary(view, cluster)));
+            ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
+            return decider.readiness(PrimaryDecisionInput.of(view, snapshot, agentReports(snapshot, responses))
+                    .toSnapshot(requirePrimary(view, cluster)));
         });
     }
 
     public ExplanationView explain(ClusterId cluster) {
-        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
-            ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
-            PrimaryDecisionInput input =
-                    PrimaryDecisionInput.of(view, clusterSnapshot, agentReports(clusterSnapshot, responses));
-            return clusterSnapshot
-                    .primary()
-                    .map(requirePrimary -> explain(
-                            PrimaryView.of(view.globalPause(), requirePrimary), input, requirePrimary, responses))
+            ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
+            PrimaryDecisionInput input = PrimaryDecisionInput.of(view, snapshot, agentReports(snapshot, responses));
+            return snapshot.primary()
+                    .map(stored -> explain(PrimaryView.of(view.globalPause(), stored), input, stored, responses))
                     .orElseGet(() -> explainBootstrap(input, responses));
         });
     }
 
     private ExplanationView explain(
-            PrimaryView primaryView,
-            PrimaryDecisionInput input,
-            ClusterPrimary requirePrimary,
-            ClusterAgentClient.StatusResponses responses) {
-        PrimaryDecision primaryDecision = PrimaryDecision.decide(decider, requirePrimary, input);
-        FailoverDecision decision = primaryDecision.decision();
+            PrimaryView primaryView, PrimaryDecisionInput input, ClusterPrimary stored, StatusResponses responses) {
+        PrimaryDecision decided = PrimaryDecision.decide(decider, stored, input);
+        FailoverDecision decision = decided.decision();
         return new ExplanationView(
                 Optional.of(primaryView),
-                requirePrimary.record().phase().description(),
-                input.healthVerdict(requirePrimary.record().primaryState().primary()),
+                stored.record().phase().description(),
+                input.healthVerdict(stored.record().primaryState().primary()),
                 Stream.concat(
                                 decision.events().stream().map(event -> event.message()),
-                                describePendingHooks(requirePrimary).stream())
+                                describePendingHooks(stored).stream())
                         .toList(),
-                primaryDecision.commands(input.policy()).stream()
-                        .map(Object::toString)
-                        .toList(),
+                decided.commands(input.policy()).stream().map(Object::toString).toList(),
                 decision.blockedReason(),
-                decider.automaticFailoverRejection(input.toSnapshot(requirePrimary)),
+                decider.automaticFailoverRejection(input.toSnapshot(stored)),
                 responses.errors(),
                 responses.reports());
     }
 
-    private static Optional<String> describePendingHooks(ClusterPrimary requirePrimary) {
-        return HookPlanner.shouldDeferCommands(requirePrimary.record(), requirePrimary.hooks())
+    private static Optional<String> describePendingHooks(ClusterPrimary stored) {
+        return HookPlanner.shouldDeferCommands(stored.record(), stored.hooks())
                 ? Optional.of("The switchover is waiting for hooks: "
-                        + requirePrimary.hooks().runs().stream()
-                                .map(HookRun::hook)
-                                .collect(Collectors.joining(", ")))
+                        + stored.hooks().runs().stream().map(HookRun::hook).collect(Collectors.joining(", ")))
                 : Optional.empty();
     }
 
-    private static ExplanationView explainBootstrap(
-            PrimaryDecisionInput input, ClusterAgentClient.StatusResponses responses) {
+    private static ExplanationView explainBootstrap(PrimaryDecisionInput input, StatusResponses responses) {
         BootstrapDecision bootstrapDecision = input.decideBootstrap();
         return new ExplanationView(
                 Optional.empty(),

@@ -1,7 +1,8 @@
 package dev.holdfast.failover.primary.api;
 
 import dev.holdfast.api.replication.PrimaryView;
-import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
+import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.web.Caller;
@@ -62,18 +63,15 @@ class FailoverController {
             SafetyOverride.requireAllowed("allowDataLoss", request.reason());
         }
         String caller = Caller.current().name();
-        return submit(
-                write,
-                id,
-                Optional.of(request),
-                new FailoverCommands.RequestTemplate(
-                        request.epoch(),
-                        epoch -> new OperatorRequest.Failover(
-                                epoch,
-                                caller,
-                                request.target(),
-                                request.allowDataLoss(),
-                                request.reason().orElse(""))));
+        var template = new RequestTemplate(
+                request.epoch(),
+                epoch -> new OperatorRequest.Failover(
+                        epoch,
+                        caller,
+                        request.target(),
+                        request.allowDataLoss(),
+                        request.reason().orElse("")));
+        return submit(write, id, Optional.of(request), template);
     }
 
     @PostMapping("/switchover")
@@ -93,17 +91,11 @@ class FailoverController {
                     Optional.of(request),
                     change -> FailoverCommands.scheduleSwitchover(change, id, request, caller));
         }
-        return submit(
-                write,
-                id,
-                Optional.of(request),
-                new FailoverCommands.RequestTemplate(
-                        request.epoch(),
-                        epoch -> new OperatorRequest.Switchover(
-                                epoch,
-                                caller,
-                                request.target(),
-                                request.reason().orElse(""))));
+        var template = new RequestTemplate(
+                request.epoch(),
+                epoch -> new OperatorRequest.Switchover(
+                        epoch, caller, request.target(), request.reason().orElse("")));
+        return submit(write, id, Optional.of(request), template);
     }
 
     @PostMapping("/switchover/cancel")
@@ -122,12 +114,8 @@ class FailoverController {
             Cancels a running failover or switchover before promotion. The primary continues in a new epoch.""")
     ResponseEntity<?> cancel(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return submit(
-                write,
-                id,
-                Optional.empty(),
-                new FailoverCommands.RequestTemplate(
-                        Optional.empty(), epoch -> new OperatorRequest.Cancel(epoch, caller)));
+        var template = new RequestTemplate(Optional.empty(), epoch -> new OperatorRequest.Cancel(epoch, caller));
+        return submit(write, id, Optional.empty(), template);
     }
 
     @PostMapping("/failover/acknowledge")
@@ -136,12 +124,9 @@ class FailoverController {
             adopts the current primary; first make sure that no other control plane manages the cluster.""")
     ResponseEntity<?> acknowledge(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return submit(
-                write,
-                id,
-                Optional.empty(),
-                new FailoverCommands.RequestTemplate(
-                        Optional.empty(), epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, caller)));
+        var template =
+                new RequestTemplate(Optional.empty(), epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, caller));
+        return submit(write, id, Optional.empty(), template);
     }
 
     @PostMapping("/failover/degrade")
@@ -151,12 +136,9 @@ class FailoverController {
     ResponseEntity<?> degrade(@PathVariable ClusterId id, @Valid @RequestBody DegradeRequest body, WriteRequest write) {
         SafetyOverride.requireAllowed("degrade", Optional.of(body.reason()));
         String caller = Caller.current().name();
-        return submit(
-                write,
-                id,
-                Optional.of(body),
-                new FailoverCommands.RequestTemplate(
-                        Optional.empty(), epoch -> new OperatorRequest.Degrade(epoch, caller, body.reason())));
+        var template = new RequestTemplate(
+                Optional.empty(), epoch -> new OperatorRequest.Degrade(epoch, caller, body.reason()));
+        return submit(write, id, Optional.of(body), template);
     }
 
     @PostMapping("/failover/pause")
@@ -178,9 +160,8 @@ class FailoverController {
                 write, id, Optional.empty(), change -> FailoverCommands.resume(change, id, caller));
     }
 
-    private ResponseEntity<?> submit(
-            WriteRequest write, ClusterId id, Optional<?> body, FailoverCommands.RequestTemplate request) {
-        ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
+    private ResponseEntity<?> submit(WriteRequest write, ClusterId id, Optional<?> body, RequestTemplate request) {
+        StatusResponses responses = commands.queryAgents(id);
         return requestHandler.executeWrite(
                 write, id, body, change -> commands.applyRequest(change, id, responses, request));
     }

@@ -1,13 +1,14 @@
 package dev.holdfast.failover.primary.api;
 
-import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
+import dev.holdfast.failover.primary.api.ParametersView.NodeParameterStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
@@ -40,41 +41,37 @@ class ParametersController {
             summary = "Get parameter status",
             description = "Compares the declared PostgreSQL parameters with those on each server.")
     ParametersView parameters(@PathVariable ClusterId id) {
-        ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
+        StatusResponses responses = commands.queryAgents(id);
         return store.read(view -> toView(FailoverCommands.requirePostgresCluster(view, id), responses));
     }
 
-    private static ParametersView toView(
-            ClusterState.ClusterSnapshot clusterSnapshot, ClusterAgentClient.StatusResponses responses) {
-        Map<String, String> declared = clusterSnapshot
-                .cluster()
+    private static ParametersView toView(ClusterSnapshot snapshot, StatusResponses responses) {
+        Map<String, String> declared = snapshot.cluster()
                 .settings()
                 .postgresql()
                 .map(PostgresSettings::parameters)
                 .orElseThrow();
         String digest = ServerParameters.digest(declared);
         return new ParametersView(
-                clusterSnapshot.cluster().id(),
+                snapshot.cluster().id(),
                 declared,
-                clusterSnapshot
-                        .primary()
+                snapshot.primary()
                         .map(ClusterPrimary::record)
                         .flatMap(record -> record.maintenanceTasks().rollout()),
-                clusterSnapshot.nodes().stream()
+                snapshot.nodes().stream()
                         .map(Node::id)
                         .sorted()
                         .map(node -> nodeStatus(node, digest, responses))
                         .toList());
     }
 
-    private static ParametersView.NodeParameterStatus nodeStatus(
-            NodeId node, String declared, ClusterAgentClient.StatusResponses responses) {
+    private static NodeParameterStatus nodeStatus(NodeId node, String declared, StatusResponses responses) {
         Optional<NodeParameters> reported =
                 Optional.ofNullable(responses.reports().get(node)).flatMap(report -> report.parameters());
         boolean current = reported.filter(known -> known.digest().equals(declared)
                         && known.pendingRestart().isEmpty())
                 .isPresent();
-        return new ParametersView.NodeParameterStatus(
+        return new NodeParameterStatus(
                 node, current, reported, Optional.ofNullable(responses.errors().get(node)));
     }
 }

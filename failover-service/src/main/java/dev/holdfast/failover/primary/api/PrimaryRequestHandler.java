@@ -52,7 +52,7 @@ final class PrimaryRequestHandler {
                 return problems.toResponse(
                         ProblemException.rejected(outcome.rejection().get()));
             }
-            PrimaryView primary = PrimaryView.of(change.globalPause(), outcome.requirePrimary(), outcome.warnings());
+            PrimaryView primary = PrimaryView.of(change.globalPause(), outcome.stored(), outcome.warnings());
             return write.dryRun()
                     ? ResponseEntity.ok(primary)
                     : ResponseEntity.accepted()

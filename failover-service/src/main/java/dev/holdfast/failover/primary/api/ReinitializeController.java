@@ -1,7 +1,8 @@
 package dev.holdfast.failover.primary.api;
 
 import dev.holdfast.api.replication.PrimaryView;
-import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
+import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -60,17 +61,14 @@ class ReinitializeController {
             WriteRequest write) {
         ReinitializeRequest request = body == null ? ReinitializeRequest.EMPTY : body;
         String caller = Caller.current().name();
-        ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
+        StatusResponses responses = commands.queryAgents(id);
+        var template = new RequestTemplate(
+                request.epoch(),
+                epoch -> new OperatorRequest.Reinitialize(
+                        epoch, caller, node, request.reason().orElse("")));
         return requestHandler.executeWrite(write, id, Optional.of(request), change -> {
             FailoverCommands.requirePostgresNode(change, id, node);
-            return commands.applyRequest(
-                    change,
-                    id,
-                    responses,
-                    new FailoverCommands.RequestTemplate(
-                            request.epoch(),
-                            epoch -> new OperatorRequest.Reinitialize(
-                                    epoch, caller, node, request.reason().orElse(""))));
+            return commands.applyRequest(change, id, responses, template);
         });
     }
 }

@@ -49,14 +49,12 @@ class ReloadController {
         Function<StateChange, NodeAddresses> recordReload = change -> {
             NodeAddresses nodes = NodeAddresses.of(
                     FailoverCommands.requirePostgresCluster(change, id).nodes());
-            ClusterPrimary requirePrimary = FailoverCommands.requirePrimary(change, id);
+            ClusterPrimary stored = FailoverCommands.requirePrimary(change, id);
             write.preconditions()
-                    .require(
-                            "the primary of " + id,
-                            Optional.of(PrimaryView.version(change.globalPause(), requirePrimary)));
+                    .require("the primary of " + id, Optional.of(PrimaryView.version(change.globalPause(), stored)));
             PrimaryJournal.recordEvent(
                     change,
-                    requirePrimary,
+                    stored,
                     EventType.CONFIGURATION_RELOADED,
                     caller,
                     caller + " requested a configuration reload on all servers");
@@ -72,15 +70,15 @@ class ReloadController {
     }
 
     private static ReloadView toView(
-            ClusterId cluster, NodeAddresses addresses, ClusterAgentClient.ReloadResponses reloadResponses) {
+            ClusterId cluster, NodeAddresses addresses, ClusterAgentClient.ReloadResponses responses) {
         return new ReloadView(
                 cluster,
                 addresses.agents().keySet().stream()
                         .sorted()
                         .map(node -> new ReloadView.NodeReloadResult(
                                 node,
-                                Optional.ofNullable(reloadResponses.servers().get(node)),
-                                Optional.ofNullable(reloadResponses.errors().get(node))))
+                                Optional.ofNullable(responses.servers().get(node)),
+                                Optional.ofNullable(responses.errors().get(node))))
                         .toList());
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.PrimaryRecord;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param consistencyChecked whether the consistency check of this epoch is done or not required
  * @param operation the operation running on the cluster, such as a rolling restart
  */
+@RecordBuilder
 public record FailoverSnapshot(
         Instant now,
         FailoverPolicy policy,
@@ -37,7 +39,8 @@ public record FailoverSnapshot(
         Map<String, String> parameters,
         Optional<Instant> failingSince,
         boolean consistencyChecked,
-        Optional<ActiveOperation> operation) {
+        Optional<ActiveOperation> operation)
+        implements FailoverSnapshotBuilder.With {
 
     /**
      * An unfinished operation on the cluster's nodes.
@@ -52,38 +55,11 @@ public record FailoverSnapshot(
         parameters = Map.copyOf(parameters);
     }
 
-    /** Creates a snapshot without parameters, a pending consistency check or a running operation. */
-    public FailoverSnapshot(
-            Instant now,
-            FailoverPolicy policy,
-            PrimaryRecord record,
-            List<Member> members,
-            Map<NodeId, AgentReport> reports,
-            HealthStatus verdict,
-            boolean paused,
-            Optional<WriteVerification> verification,
-            Optional<OperatorRequest> request) {
-        this(
-                now,
-                policy,
-                record,
-                members,
-                reports,
-                verdict,
-                paused,
-                verification,
-                request,
-                Map.of(),
-                Optional.empty(),
-                true,
-                Optional.empty());
-    }
-
     /** The result of writing a test row on the epoch's primary and reading it back. */
     public record WriteVerification(long epoch, boolean passed, String detail) {}
 
     public FailoverSnapshot with(PrimaryRecord next) {
-        return with(next, reports, verdict, request);
+        return withRecord(next);
     }
 
     /** Returns the snapshot as it would be if the primary failed now. */
@@ -92,31 +68,10 @@ public record FailoverSnapshot(
         others.computeIfPresent(
                 record.primaryState().primary(),
                 (node, report) -> report.with(new AgentReport.Freshness(report.age(), true)));
-        return with(record, others, HealthStatus.UNHEALTHY, request);
+        return withReports(others).withVerdict(HealthStatus.UNHEALTHY);
     }
 
     public FailoverSnapshot withoutRequest() {
-        return with(record, reports, verdict, Optional.empty());
-    }
-
-    private FailoverSnapshot with(
-            PrimaryRecord next,
-            Map<NodeId, AgentReport> newReports,
-            HealthStatus newVerdict,
-            Optional<OperatorRequest> newRequest) {
-        return new FailoverSnapshot(
-                now,
-                policy,
-                next,
-                members,
-                newReports,
-                newVerdict,
-                paused,
-                verification,
-                newRequest,
-                parameters,
-                failingSince,
-                consistencyChecked,
-                operation);
+        return withRequest(Optional.empty());
     }
 }

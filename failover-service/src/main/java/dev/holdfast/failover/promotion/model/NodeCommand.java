@@ -31,9 +31,7 @@ public sealed interface NodeCommand {
      */
     record Promote(NodeId node, FencingToken fencingToken, SyncQuorum syncQuorum) implements NodeCommand {}
 
-    /**
-     * Makes the node a standby of the upstream: stops a former primary, rewinds or clones diverged data, and streams.
-     */
+    /** Makes the node a standby of the upstream. Stops a former primary, and rewinds or clones diverged data. */
     record Follow(NodeId node, FencingToken fencingToken, NodeId upstream) implements NodeCommand {}
 
     /**

@@ -16,11 +16,7 @@ public sealed interface OperatorRequest {
         return switch (this) {
             case Failover failover -> failover.target();
             case Switchover switchover -> switchover.target();
-            case Cancel ignored -> Optional.empty();
-            case AcknowledgeFlapping ignored -> Optional.empty();
-            case Reinitialize ignored -> Optional.empty();
-            case Restart ignored -> Optional.empty();
-            case Degrade ignored -> Optional.empty();
+            case Cancel _, AcknowledgeFlapping _, Reinitialize _, Restart _, Degrade _ -> Optional.empty();
         };
     }
 

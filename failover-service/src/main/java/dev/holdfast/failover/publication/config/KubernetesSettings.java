@@ -26,10 +26,7 @@ record KubernetesSettings(
         @DefaultValue("2s") @NotNull @DurationMin(millis = 50) @DurationMax(seconds = 30)
         Duration timeout) {
 
-    /**
-     * Creates a client without automatic retries, because the publisher reads the current state again before it
-     * retries.
-     */
+    /** Creates a client without automatic retries, because the publisher must read again before it retries. */
     KubernetesClient toClient() {
         int millis = Math.toIntExact(timeout.toMillis());
         Config config = new ConfigBuilder(Config.autoConfigure(null))

@@ -43,19 +43,14 @@ class PublicationConfiguration {
         Optional<DnsClient> dnsClient = dnsSettings.toServer();
         Optional<LazyKubernetesClient> client =
                 kubernetesSettings.enabled() ? Optional.of(kubernetesClient) : Optional.empty();
-        return clusterSnapshot -> {
-            ClusterId cluster = clusterSnapshot.cluster().id();
-            Optional<Publication> publish = clusterSnapshot.cluster().settings().publish();
-            return Stream.concat(
-                            publish
-                                    .flatMap(Publication::dns)
-                                    .map(declared -> dnsProvider(cluster, declared, dnsClient, replica))
-                                    .stream(),
-                            publish
-                                    .flatMap(Publication::kubernetes)
-                                    .map(declared -> kubernetesProvider(cluster, declared, client))
-                                    .stream())
-                    .toList();
+        return snapshot -> {
+            ClusterId cluster = snapshot.cluster().id();
+            Optional<Publication> publish = snapshot.cluster().settings().publish();
+            Optional<EndpointProvider> dns = publish.flatMap(Publication::dns)
+                    .map(declared -> dnsProvider(cluster, declared, dnsClient, replica));
+            Optional<EndpointProvider> kubernetes = publish.flatMap(Publication::kubernetes)
+                    .map(declared -> kubernetesProvider(cluster, declared, client));
+            return Stream.concat(dns.stream(), kubernetes.stream()).toList();
         };
     }
 

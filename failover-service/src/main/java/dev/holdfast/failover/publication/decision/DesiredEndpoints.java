@@ -6,7 +6,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,21 +46,16 @@ public record DesiredEndpoints(
      * endpoints are then retained, because one of them may still respond.
      */
     public static Optional<DesiredEndpoints> ofNodes(
-            ClusterState.ClusterSnapshot clusterSnapshot,
-            Revision revision,
-            Map<RegionId, Integer> shares,
-            Instant now) {
-        List<Node> serving = clusterSnapshot.nodes().stream()
-                .filter(clusterSnapshot::takesTraffic)
-                .toList();
-        Duration ttl = clusterSnapshot
-                .cluster()
+            ClusterSnapshot snapshot, Revision revision, Map<RegionId, Integer> shares, Instant now) {
+        List<Node> serving =
+                snapshot.nodes().stream().filter(snapshot::takesTraffic).toList();
+        Duration ttl = snapshot.cluster()
                 .settings()
                 .publish()
                 .flatMap(Publication::dns)
                 .map(Publication.Dns::ttl)
                 .orElse(Duration.ofSeconds(1));
-        RegionRotation rotation = RegionRotation.of(clusterSnapshot, serving, shares);
+        RegionRotation rotation = RegionRotation.of(snapshot, serving, shares);
         Set<RegionId> included = rotation.includedRegions(now, ttl);
         List<Endpoint> others = serving.stream()
                 .filter(node -> included.contains(node.region()))
@@ -79,25 +74,22 @@ public record DesiredEndpoints(
      * bootstrap and while the primary is being replaced. The published endpoints are then retained, because resolvers
      * would cache an empty response for longer than the replacement takes.
      */
-    public static Optional<DesiredEndpoints> of(ClusterState.ClusterSnapshot clusterSnapshot, Revision revision) {
-        return clusterSnapshot
-                .primary()
-                .flatMap(requirePrimary -> of(clusterSnapshot, requirePrimary.record(), revision));
-    }
-
-    private static Optional<DesiredEndpoints> of(
-            ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record, Revision revision) {
+    public static Optional<DesiredEndpoints> of(ClusterSnapshot snapshot, Revision revision) {
+        if (snapshot.primary().isEmpty()) {
+            return Optional.empty();
+        }
+        PrimaryRecord record = snapshot.primary().get().record();
         boolean beingReplaced = record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING;
         if (beingReplaced || !record.primaryState().confirmed()) {
             return Optional.empty();
         }
-        List<Endpoint> standbys = clusterSnapshot.nodes().stream()
+        List<Endpoint> standbys = snapshot.nodes().stream()
                 .filter(node -> !isPrimary(node, record)
                         && !record.pendingReinit().contains(node.id())
-                        && clusterSnapshot.takesTraffic(node))
+                        && snapshot.takesTraffic(node))
                 .map(Node::address)
                 .toList();
-        return clusterSnapshot.nodes().stream()
+        return snapshot.nodes().stream()
                 .filter(node -> isPrimary(node, record))
                 .findFirst()
                 .map(node -> new DesiredEndpoints(

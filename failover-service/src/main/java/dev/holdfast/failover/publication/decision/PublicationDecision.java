@@ -48,11 +48,7 @@ public sealed interface PublicationDecision {
         return newer.<PublicationDecision>map(Outdated::new).orElseGet(Replace::new);
     }
 
-    /**
-     * Decides for a provider to which nothing should be published any longer.
-     *
-     * @param revision the revision of the state that requires the withdrawal
-     */
+    /** Decides for a provider to which nothing should be published as of the given revision. */
     static PublicationDecision forWithdrawal(Revision revision, PublishedState published) {
         Optional<PublishedVersion> newer = published.version().filter(version -> version.revision() > revision.value());
         if (newer.isPresent()) {

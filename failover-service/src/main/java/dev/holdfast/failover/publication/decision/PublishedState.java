@@ -21,13 +21,7 @@ public record PublishedState(
         Map<String, String> versionTokens) {
 
     public PublishedState {
-        TreeMap<String, SortedSet<String>> copy = new TreeMap<>();
-        content.forEach((name, addresses) -> {
-            if (!addresses.isEmpty()) {
-                copy.put(name, new TreeSet<>(addresses));
-            }
-        });
-        content = copy;
+        content = content(content);
         versionTokens = Map.copyOf(versionTokens);
     }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.publication.decision;
 
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,14 +29,12 @@ public record RegionRotation(Map<RegionId, Double> weights) {
      *
      * @param shares for each region with reduced traffic, the percentage of its normal traffic
      */
-    public static RegionRotation of(
-            ClusterState.ClusterSnapshot clusterSnapshot, List<Node> nodes, Map<RegionId, Integer> shares) {
+    public static RegionRotation of(ClusterSnapshot snapshot, List<Node> nodes, Map<RegionId, Integer> shares) {
         return new RegionRotation(nodes.stream()
                 .collect(Collectors.groupingBy(
                         Node::region,
-                        Collectors.averagingDouble(node -> clusterSnapshot.effectiveWeight(node)
-                                * shares.getOrDefault(node.region(), 100)
-                                / 100.0))));
+                        Collectors.averagingDouble(node ->
+                                snapshot.effectiveWeight(node) * shares.getOrDefault(node.region(), 100) / 100.0))));
     }
 
     /** Returns whether any region is omitted part of the time. */

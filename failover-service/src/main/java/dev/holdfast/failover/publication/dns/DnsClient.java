@@ -24,12 +24,7 @@ public final class DnsClient {
     private final TSIG key;
     private final Duration timeout;
 
-    /**
-     * Creates the client.
-     *
-     * @param host an address, or a name that is resolved for each call
-     * @param timeout the response timeout
-     */
+    /** Creates a client. The host is an address, or a name that is resolved for each call. */
     public DnsClient(String host, int port, TSIG key, Duration timeout) {
         this.host = host;
         this.port = port;

@@ -10,6 +10,7 @@ import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.IpAddress;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -46,12 +47,7 @@ public final class DnsEndpointProvider implements EndpointProvider {
     private final DnsClient client;
     private final Supplier<ClusterState> currentState;
 
-    /**
-     * Creates the provider.
-     *
-     * @param currentState supplies the current state of all clusters, so that a name now used by another cluster is not
-     *     modified
-     */
+    /** Creates a provider that uses {@code currentState} to leave the names of other clusters unchanged. */
     public DnsEndpointProvider(
             ClusterId cluster, Publication.Dns declared, DnsClient client, Supplier<ClusterState> currentState) {
         this.cluster = cluster;
@@ -148,7 +144,7 @@ public final class DnsEndpointProvider implements EndpointProvider {
                 .filter(name -> name.isSubdomainOf(declared.zone()))
                 .forEach(names::add);
         currentState.get().clusters().values().stream()
-                .map(ClusterState.ClusterSnapshot::cluster)
+                .map(ClusterSnapshot::cluster)
                 .filter(other -> !other.id().equals(cluster))
                 .flatMap(other -> other.settings().publish().stream())
                 .flatMap(publish -> publish.dns().stream())

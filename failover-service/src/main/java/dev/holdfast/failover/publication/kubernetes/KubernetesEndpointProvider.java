@@ -41,11 +41,6 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
     private final Publication.Kubernetes declared;
     private final Supplier<KubernetesClient> client;
 
-    /**
-     * Creates the provider.
-     *
-     * @param client supplies a client that is created on first use
-     */
     public KubernetesEndpointProvider(
             ClusterId cluster, Publication.Kubernetes declared, Supplier<KubernetesClient> client) {
         this.cluster = cluster;

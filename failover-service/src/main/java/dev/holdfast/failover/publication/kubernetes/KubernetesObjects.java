@@ -70,22 +70,14 @@ final class KubernetesObjects {
                 && labels.entrySet().containsAll(ownerLabels(cluster).entrySet());
     }
 
-    /**
-     * Returns the desired objects by {@link #kindAndName}. The primary's slices come first, because they are the most urgent.
-     */
+    /** Returns the desired objects by {@link #kindAndName}. The primary's slices are most urgent and come first. */
     static Map<String, HasMetadata> of(ClusterId cluster, Publication.Kubernetes declared, DesiredEndpoints endpoints) {
         List<HasMetadata> objects = new ArrayList<>();
-        declared.primary()
-                .ifPresent(service -> objects.addAll(buildSlices(
-                        buildMetadata(cluster, declared, endpoints.version()),
-                        service,
-                        endpoints.primary().stream().toList())));
-        declared.standbys()
-                .ifPresent(service -> objects.addAll(buildSlices(
-                        buildMetadata(cluster, declared, endpoints.version()), service, endpoints.others())));
-        declared.services()
-                .forEach(service -> objects.add(
-                        buildService(buildMetadata(cluster, declared, endpoints.version()), service, declared.port())));
+        ObjectMeta meta = buildMetadata(cluster, declared, endpoints.version());
+        List<Endpoint> primary = endpoints.primary().stream().toList();
+        declared.primary().ifPresent(service -> objects.addAll(buildSlices(meta, service, primary)));
+        declared.standbys().ifPresent(service -> objects.addAll(buildSlices(meta, service, endpoints.others())));
+        declared.services().forEach(service -> objects.add(buildService(meta, service, declared.port())));
         Map<String, HasMetadata> byKey = new LinkedHashMap<>();
         objects.forEach(object -> byKey.put(kindAndName(object), object));
         return byKey;
@@ -214,10 +206,7 @@ final class KubernetesObjects {
                 : object;
     }
 
-    /**
-     * Applies the fields that Holdfast manages to the existing object and preserves the rest, such as other
-     * annotations.
-     */
+    /** Applies the fields that Holdfast manages to the existing object, and preserves all others. */
     static HasMetadata merge(HasMetadata existing, HasMetadata desired) {
         ObjectMeta meta = new ObjectMetaBuilder(existing.getMetadata())
                 .addToLabels(desired.getMetadata().getLabels())
