@@ -39,10 +39,7 @@ public final class DependencyEvaluator {
         return Map.copyOf(statuses);
     }
 
-    /**
-     * A cluster's grace period depends on those of its dependencies, so each iteration resolves one more link of a
-     * chain.
-     */
+    /** A grace period depends on those of the dependencies, so each iteration resolves one link of a chain. */
     private static Map<ClusterId, Duration> gracePeriods(ClusterState state, Map<ClusterId, HealthCheck> dependents) {
         Map<ClusterId, Duration> known = Map.of();
         for (int link = 0; link < MAX_CHAIN_LENGTH; link++) {
@@ -64,12 +61,8 @@ public final class DependencyEvaluator {
                 .flatMap(dependency -> {
                     DependencyStatus status = DependencyStatus.withGracePeriod(
                             known.getOrDefault(dependency.cluster().id(), Duration.ZERO));
-                    return dependency
-                            .cluster()
-                            .settings()
-                            .check()
-                            .regionalVariants()
-                            .flatMap(check -> status.detectionTime(check).stream());
+                    HealthCheck check = dependency.cluster().settings().check();
+                    return check.regionalVariants().flatMap(variant -> status.detectionTime(variant).stream());
                 })
                 .max(Comparator.naturalOrder())
                 // The first failed check may have started before the dependency failed.

@@ -38,9 +38,7 @@ public record DependencyStatus(Optional<ClusterId> unavailable, Duration gracePe
                 && (unavailable.isPresent() || now.minus(failingSince).compareTo(gracePeriod) < 0);
     }
 
-    /**
-     * Returns the maximum time from a node's own failure to a DOWN opinion, or empty while a dependency is unavailable.
-     */
+    /** Returns the maximum time from a node's own failure to DOWN, or empty while a dependency is unavailable. */
     public Optional<Duration> detectionTime(HealthCheck check) {
         if (unavailable.isPresent()) {
             return Optional.empty();

@@ -77,7 +77,7 @@ class NodeHealthController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     void hint(@PathVariable NodeId id) {
         // Query the store only for unknown nodes. Hints must be cheap, because most of them arrive during outages.
-        if (!localObserver.isKnownNode(id)) {
+        if (localObserver.checkType(id).isEmpty()) {
             store.read(view -> NodeLookup.requireNode(view, id));
         }
         localObserver.requestEarlyCheck(id);

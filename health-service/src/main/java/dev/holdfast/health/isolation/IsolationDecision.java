@@ -9,11 +9,7 @@ public sealed interface IsolationDecision {
     /** The observer reaches most nodes, so failures are attributed to the nodes. */
     record Connected(int failing, int total) implements IsolationDecision {}
 
-    /**
-     * The result depends on nodes that have not been checked since the failures began.
-     *
-     * @param nodesToCheck the nodes to check immediately
-     */
+    /** The result depends on these nodes, which have not been checked since the failures began. */
     record Undecided(List<NodeId> nodesToCheck) implements IsolationDecision {
 
         public Undecided {

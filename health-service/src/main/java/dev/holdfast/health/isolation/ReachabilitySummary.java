@@ -19,11 +19,7 @@ public final class ReachabilitySummary {
     /** Sorted by the time of the last check, oldest first. */
     private final List<NodeReachability> notFailingSuddenly;
 
-    /**
-     * Creates a summary.
-     *
-     * @param now the time on the observer's monotonic clock
-     */
+    /** @param now the time on the observer's monotonic clock */
     public ReachabilitySummary(Duration now, List<NodeReachability> nodes) {
         this.now = now;
         this.nodes = List.copyOf(nodes);

@@ -2,17 +2,14 @@ package dev.holdfast.health.notification;
 
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.JournalEventType;
+import dev.holdfast.model.postgres.Digest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -97,13 +94,7 @@ public record NotificationSettings(
 
         /** Returns the name of this receiver's journal cursor. It is a hash, because the URL may be secret. */
         String consumerId() {
-            try {
-                byte[] hash = MessageDigest.getInstance("SHA-256")
-                        .digest(url.toString().getBytes(StandardCharsets.UTF_8));
-                return "webhook-" + HexFormat.of().formatHex(hash, 0, 8);
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("SHA-256 is not available", e);
-            }
+            return "webhook-" + Digest.of(url.toString(), 8);
         }
 
         /** Returns the URL for logs and metrics, without the credentials, path and query, which may be secret. */

@@ -41,10 +41,7 @@ final class WebhookDelivery {
     private final Counter failed;
     private final Counter aborted;
 
-    /**
-     * Cached because, while the journal is empty, the store cannot distinguish a cursor at the start from a missing
-     * one.
-     */
+    /** Cached because the store cannot distinguish a cursor at the start of an empty journal from a missing one. */
     @Nullable
     private Revision initialCursor;
 
@@ -77,10 +74,6 @@ final class WebhookDelivery {
                 .filter(name -> EventType.of(name) == EventType.UNKNOWN)
                 .forEach(name -> log.warn(
                         "webhook {}: {} is not a built-in event type; check its spelling", webhook.origin(), name));
-    }
-
-    String consumerId() {
-        return webhook.consumerId();
     }
 
     Webhook webhook() {
@@ -148,14 +141,14 @@ final class WebhookDelivery {
 
     /** Returns the revision to resume from. A new webhook starts at the latest event. */
     private Revision loadCursor(Lease lease) {
-        Revision stored = store.read(view -> view.cursor(consumerId()));
+        Revision stored = store.read(view -> view.cursor(webhook.consumerId()));
         if (!stored.equals(Revision.NONE)) {
             return stored;
         }
         if (initialCursor == null) {
             initialCursor = store.change(change -> {
                 change.requireLease(lease);
-                change.advanceCursor(consumerId(), change.revision());
+                change.advanceCursor(webhook.consumerId(), change.revision());
                 return change.revision();
             });
             log.info("webhook {}: registered; sending events after revision {}", webhook.origin(), initialCursor);
@@ -215,7 +208,7 @@ final class WebhookDelivery {
         }
         store.change(change -> {
             change.requireLease(lease);
-            change.advanceCursor(consumerId(), to);
+            change.advanceCursor(webhook.consumerId(), to);
             return to;
         });
     }

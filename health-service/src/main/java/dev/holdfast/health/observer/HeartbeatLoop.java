@@ -39,11 +39,7 @@ final class HeartbeatLoop implements Disposable {
     private boolean failing;
     private volatile boolean closed;
 
-    /**
-     * Creates the loop.
-     *
-     * @param onVotersChanged receives all observers whenever the voters change
-     */
+    /** @param onVotersChanged receives all observers whenever the voters change */
     HeartbeatLoop(
             ObserverSettings settings,
             ObserverRegistry registry,

@@ -83,11 +83,6 @@ public final class LocalObserver implements SmartLifecycle {
                 .orElse(DependencyStatus.NONE);
     }
 
-    /** Returns whether the node is in this observer's copy of the topology. */
-    public boolean isKnownNode(NodeId node) {
-        return checkType(node).isPresent();
-    }
-
     /** Returns the type of the node's check in this observer's copy of the topology. */
     public Optional<CheckType> checkType(NodeId node) {
         return currentRuntime()
@@ -95,10 +90,7 @@ public final class LocalObserver implements SmartLifecycle {
                 .map(target -> target.check().type());
     }
 
-    /**
-     * Checks the node now. The result counts as a regular check if the node is assigned to this observer. Empty if the
-     * node is unknown.
-     */
+    /** Runs a check now, which counts if the node is assigned to this observer. Empty if the node is unknown. */
     public Mono<ProbeResult> checkNow(NodeId node) {
         return currentRuntime().map(observer -> observer.checkNow(node)).orElseGet(Mono::empty);
     }

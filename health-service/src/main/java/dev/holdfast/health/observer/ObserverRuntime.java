@@ -189,8 +189,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
     private void registerGauges(MeterRegistry meters) {
         for (Opinion opinion : Opinion.values()) {
             Gauge.builder("holdfast.health.opinions", tracker, source -> source.count(opinion))
-                    .description(
-                            "Nodes that this observer considers up or down; compare observers instead of" + " summing")
+                    .description("Nodes that this observer considers up or down; compare observers instead of summing")
                     .tag("opinion", opinion.name().toLowerCase(Locale.ROOT))
                     .register(meters);
         }

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param opinion the current opinion; empty until the checks justify one
  * @param streak the latest streak of successes or failures; empty before the first check
- * @param flapPenalty how often a short success streak was recently broken, from 0 to {@link OpinionRule#MAX_FLAP_PENALTY}
+ * @param flapPenalty how often a short success streak was recently broken, from 0 to {@link
+ *     OpinionRule#MAX_FLAP_PENALTY}
  */
 public record NodeCheckState(Optional<Opinion> opinion, Optional<Streak> streak, int flapPenalty) {
 
@@ -56,10 +57,7 @@ public record NodeCheckState(Optional<Opinion> opinion, Optional<Streak> streak,
                 : this;
     }
 
-    /**
-     * Returns the state after a failure that is known not to be the node's fault. The node is failing, but the count is
-     * zero.
-     */
+    /** Returns the state after a failure that is not the node's fault: failing, but with a count of zero. */
     public NodeCheckState afterIgnoredFailure(CheckSample failure) {
         boolean possibleNetworkFailure = failure.outcome().isPossibleNetworkFault();
         Duration since = streak.filter(

@@ -9,16 +9,16 @@ import java.util.Optional;
 /**
  * Derives an opinion from check results.
  *
- * <p><b>Failure.</b> {@code fall} consecutive failures always make a node DOWN, so detection is bounded by
- * {@link HealthCheck#maxDetectionTime}.
+ * <p><b>Failure.</b> {@code fall} consecutive failures always make a node DOWN, so detection is bounded by {@link
+ * HealthCheck#maxDetectionTime}.
  *
- * <p><b>Recovery.</b> At startup, the first success makes a node UP. A DOWN node must pass every check for
- * {@code rise × fastInterval}, and at least {@link #RECOVERY_CHECKS} consecutive checks. During that time, it is checked
- * eight times as often. A node that randomly fails half of its checks thus appears recovered once in 2^16 attempts
- * instead of once in 4, and a recovered node is back in use after two seconds with the defaults.
+ * <p><b>Recovery.</b> At startup, the first success makes a node UP. A DOWN node must pass every check for {@code rise
+ * × fastInterval}, and at least {@link #RECOVERY_CHECKS} consecutive checks. During that time, it is checked eight
+ * times as often. A node that randomly fails half of its checks thus appears recovered once in 2^16 attempts instead of
+ * once in 4, and a recovered node is back in use after two seconds with the defaults.
  *
- * <p><b>Flapping.</b> A failure within {@link #STABLE_INTERVALS} intervals of a recovery doubles the recovery time, up to
- * {@link #MAX_RISE_INTERVALS} intervals. Each {@link #STABLE_INTERVALS} intervals of continuous success undo one
+ * <p><b>Flapping.</b> A failure within {@link #STABLE_INTERVALS} intervals of a recovery doubles the recovery time, up
+ * to {@link #MAX_RISE_INTERVALS} intervals. Each {@link #STABLE_INTERVALS} intervals of continuous success undo one
  * doubling. This covers what more checks cannot: a node that alternates between healthy and failing for seconds at a
  * time.
  */

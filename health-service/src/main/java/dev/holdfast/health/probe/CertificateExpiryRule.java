@@ -4,6 +4,7 @@ import dev.holdfast.model.check.CertificateCheck;
 import dev.holdfast.model.health.ProbeOutcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Predicate;
 
 /** Degrades or fails a check when the node's certificate expires soon. */
 final class CertificateExpiryRule {
@@ -14,14 +15,11 @@ final class CertificateExpiryRule {
     static ProbeOutput evaluate(ProbeOutput success, CertificateCheck check, Instant expires, Instant now) {
         Duration remaining = Duration.between(now, expires);
         String detail = "%s; the certificate expires on %s".formatted(success.detail(), expires);
-        if (check.failedBefore()
-                .filter(threshold -> remaining.compareTo(threshold) < 0)
-                .isPresent()) {
+        Predicate<Duration> isCrossed = threshold -> remaining.compareTo(threshold) < 0;
+        if (check.failedBefore().filter(isCrossed).isPresent()) {
             return ProbeOutput.unexpected(detail);
         }
-        return check.degradedBefore()
-                        .filter(threshold -> remaining.compareTo(threshold) < 0)
-                        .isPresent()
+        return check.degradedBefore().filter(isCrossed).isPresent()
                 ? new ProbeOutput(ProbeOutcome.DEGRADED, detail)
                 : success;
     }

@@ -12,11 +12,7 @@ public interface CheckListener {
     /** Called with the complete set of targets. A node whose address has changed is treated as a new node. */
     void onTargetsChanged(Map<NodeId, CheckTarget> targets);
 
-    /**
-     * Called when a check has completed.
-     *
-     * @return the maximum time from the start of this check to the start of the next
-     */
+    /** Returns the maximum time from the start of this check to the start of the next. */
     Duration onCheckCompleted(CheckTarget target, CheckSample sample, ProbeResult result);
 
     /** Called about twenty times per second. */

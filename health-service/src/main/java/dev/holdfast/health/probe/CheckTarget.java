@@ -5,6 +5,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.NodeTls;
@@ -18,11 +19,6 @@ import java.util.Map;
  * @param tls the TLS settings that gateways use for the node; checks over TLS use them as defaults
  */
 public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, HealthCheck check, NodeTls tls) {
-
-    /** Creates a target for a cluster that declares no TLS. */
-    public CheckTarget(NodeId node, ClusterId cluster, Endpoint address, HealthCheck check) {
-        this(node, cluster, address, check, NodeTls.DEFAULT);
-    }
 
     public static CheckTarget of(Cluster cluster, Node node) {
         return new CheckTarget(
@@ -41,7 +37,7 @@ public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, Heal
     /** Returns the nodes of all clusters, regardless of their admin state. */
     public static Map<NodeId, CheckTarget> allIn(ClusterState state) {
         Map<NodeId, CheckTarget> targets = new HashMap<>();
-        for (ClusterState.ClusterSnapshot snapshot : state.clusters().values()) {
+        for (ClusterSnapshot snapshot : state.clusters().values()) {
             for (Node node : snapshot.nodes()) {
                 targets.put(node.id(), of(snapshot.cluster(), node));
             }

@@ -26,11 +26,7 @@ final class ConnectionPool {
     private final Map<NodeId, ProbeConnection> byNode = new ConcurrentHashMap<>();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    /**
-     * Creates a pool.
-     *
-     * @param maxOpenFiles the open file limit of this process
-     */
+    /** @param maxOpenFiles the open file limit of this process */
     ConnectionPool(long maxOpenFiles) {
         this.maxOpenFiles = maxOpenFiles;
         this.limit = maxOpenFiles - maxOpenFiles / 4;

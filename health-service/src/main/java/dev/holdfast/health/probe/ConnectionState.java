@@ -26,11 +26,7 @@ final class ConnectionState extends ChannelInboundHandlerAdapter {
     private volatile Optional<String> partialResponse = Optional.empty();
     private volatile Optional<Instant> certificateExpires = Optional.empty();
 
-    /**
-     * Creates the state for one check.
-     *
-     * @param requiresNewConnection whether the check must prove that the node accepts new connections
-     */
+    /** @param requiresNewConnection whether the check must prove that the node accepts new connections */
     ConnectionState(boolean requiresNewConnection) {
         this.requiresNewConnection = requiresNewConnection;
     }

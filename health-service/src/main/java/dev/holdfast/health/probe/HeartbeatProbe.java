@@ -38,11 +38,7 @@ final class HeartbeatProbe implements ProtocolProbe {
     private volatile Map<NodeId, Arrival> arrivals = Map.of();
     private volatile long readAt;
 
-    /**
-     * Creates the probe.
-     *
-     * @param latest supplies the latest heartbeats from a store that accepts new ones; may block
-     */
+    /** @param latest supplies the latest heartbeats from a store that accepts new ones; may block */
     HeartbeatProbe(Supplier<Map<NodeId, Heartbeat>> latest, LongSupplier nanoClock) {
         this.latest = latest;
         this.nanoClock = nanoClock;
@@ -51,17 +47,10 @@ final class HeartbeatProbe implements ProtocolProbe {
                 .cache(known -> CACHE_TTL, failure -> Duration.ZERO, () -> Duration.ZERO);
     }
 
-    /**
-     * A heartbeat, identified by the store's timestamp, and its arrival time on this observer's clock in nanoseconds.
-     */
+    /** A heartbeat's timestamp in the store, and its arrival time on this observer's clock in nanoseconds. */
     record Arrival(Instant beat, long at) {}
 
-    /**
-     * The result of one store query.
-     *
-     * @param reachableSince since when the store has been continuously reachable, in nanoseconds
-     * @param arrivals the latest heartbeat of each node
-     */
+    /** The result of one query, and since when the store has been continuously reachable, in nanoseconds. */
     record Snapshot(long reachableSince, Map<NodeId, Arrival> arrivals) {
 
         /** Returns empty if the result is inconclusive. */

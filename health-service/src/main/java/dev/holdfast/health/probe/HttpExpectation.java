@@ -53,11 +53,7 @@ final class HttpExpectation {
         return ProbeOutput.success(detail);
     }
 
-    /**
-     * Evaluates the response body.
-     *
-     * @param output the result for the status and headers
-     */
+    /** @param output the result for the status and headers */
     ProbeOutput evaluateBody(ProbeOutput output, String body) {
         return findMismatch(body)
                 .map(mismatch -> ProbeOutput.unexpected(output.detail() + ", but " + mismatch))
@@ -95,11 +91,7 @@ final class HttpExpectation {
         return Optional.empty();
     }
 
-    /**
-     * Parses the expected statuses.
-     *
-     * @param expected statuses and ranges, such as {@code 200,301-302}
-     */
+    /** @param expected statuses and ranges, such as {@code 200,301-302} */
     private static BitSet parseStatuses(String expected) {
         BitSet statuses = new BitSet();
         for (String range : expected.split(", ?", -1)) {

@@ -35,11 +35,10 @@ final class HttpProbe implements ProtocolProbe {
     public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {
         return Mono.defer(() -> {
             Optional<ProbeConnection> pooled = pool.take(target.node());
-            if (pooled.isEmpty()) {
-                return executeOnNewConnection(target, state);
-            }
-            if (state.requiresNewConnection() || !pooled.get().isFor(target)) {
-                pooled.get().close();
+            if (pooled.isEmpty()
+                    || state.requiresNewConnection()
+                    || !pooled.get().isFor(target)) {
+                pooled.ifPresent(ProbeConnection::close);
                 return executeOnNewConnection(target, state);
             }
             return connector.isAddressCurrent(target, pooled.get().channel()).flatMap(current -> {

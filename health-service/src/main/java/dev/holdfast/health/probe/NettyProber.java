@@ -42,8 +42,6 @@ public final class NettyProber implements Prober {
     private final ProtocolProbe heartbeat;
 
     /**
-     * Creates a prober.
-     *
      * @param loops the event loops. Checks should start on one of them, which then owns their non-TLS connections
      * @param heartbeats supplies each node's latest heartbeat from a store that accepts new ones; may block
      */
@@ -157,17 +155,13 @@ public final class NettyProber implements Prober {
             case ConnectException _, PortUnreachableException _ ->
                 new ProbeOutput(ProbeOutcome.REFUSED, "connection refused");
             case UnknownHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "the host name does not resolve");
-            case SSLException tls ->
-                new ProbeOutput(ProbeOutcome.UNEXPECTED_RESPONSE, "TLS failed: " + tls.getMessage());
+            case SSLException tls -> ProbeOutput.unexpected("TLS failed: " + tls.getMessage());
             // The decoder throws one of these two for data that is not HTTP.
-            case DecoderException malformed ->
-                new ProbeOutput(ProbeOutcome.UNEXPECTED_RESPONSE, "malformed response: " + malformed.getMessage());
-            case IllegalArgumentException malformed ->
-                new ProbeOutput(ProbeOutcome.UNEXPECTED_RESPONSE, "malformed response: " + malformed.getMessage());
+            case DecoderException _, IllegalArgumentException _ ->
+                ProbeOutput.unexpected("malformed response: " + failure.getMessage());
             default ->
                 state.isAccepted()
-                        ? new ProbeOutput(
-                                ProbeOutcome.UNEXPECTED_RESPONSE, "connection accepted and then broken: " + failure)
+                        ? ProbeOutput.unexpected("connection accepted and then broken: " + failure)
                         : new ProbeOutput(ProbeOutcome.UNREACHABLE, "connection failed: " + failure);
         };
     }

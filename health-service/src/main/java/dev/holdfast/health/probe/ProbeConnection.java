@@ -33,9 +33,7 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
 
-    /**
-     * A response is read to its end or up to this many bytes, which is enough to show that the node can complete one.
-     */
+    /** Reading this many bytes of a response is enough to show that the node can complete one. */
     private static final int BODY_LIMIT = 64 * 1024;
 
     /** Matching long bodies against complex patterns is slow and must not block the event loops. */
@@ -61,12 +59,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean hasResponded;
     private boolean expired;
 
-    /**
-     * Must be called on the channel's thread.
-     *
-     * @param lifetime the time after which the connection is no longer reused
-     * @param pool the pool that holds the connection between checks
-     */
+    /** Must be called on the channel's thread. The connection is no longer reused after {@code lifetime}. */
     ProbeConnection(
             CheckTarget target, Channel channel, ConnectionState state, Duration lifetime, ConnectionPool pool) {
         this.target = target;

@@ -24,11 +24,7 @@ final class ProbeRequestEncoder {
         headers.put("Accept", "*/*");
         headers.putAll(http.headers());
         check.authorization().ifPresent(secret -> headers.put("Authorization", secret));
-        StringBuilder request = new StringBuilder()
-                .append(http.method())
-                .append(' ')
-                .append(requestPath(check))
-                .append(" HTTP/1.1\r\n");
+        StringBuilder request = new StringBuilder(http.method() + " " + requestPath(check) + " HTTP/1.1\r\n");
         headers.forEach(
                 (name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
         return request.append("\r\n").toString().getBytes(US_ASCII);

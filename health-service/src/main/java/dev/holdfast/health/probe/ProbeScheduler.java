@@ -52,10 +52,7 @@ public final class ProbeScheduler implements Disposable {
 
     private static final Duration NEVER = Duration.ofSeconds(Long.MAX_VALUE);
 
-    /**
-     * Checks due within this window start together. Individually, each would wake several threads here and on the
-     * nodes.
-     */
+    /** Checks due within this window start together, because each would otherwise wake several threads. */
     private static final Duration BATCH_WINDOW = Duration.ofMillis(5);
 
     /**
@@ -73,9 +70,7 @@ public final class ProbeScheduler implements Disposable {
     /** A hint is ignored if the node had an extra check within this time or the fast interval, whichever is shorter. */
     private static final Duration MIN_HINT_INTERVAL = Duration.ofSeconds(1);
 
-    /**
-     * The same limit for checks that an opinion is waiting for. It is below the detection time of the fastest clusters.
-     */
+    /** The same limit for checks that an opinion is waiting for; below the shortest detection time. */
     private static final Duration MIN_URGENT_INTERVAL = Duration.ofMillis(100);
 
     private final Prober prober;
@@ -100,11 +95,7 @@ public final class ProbeScheduler implements Disposable {
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private boolean closed;
 
-    /**
-     * Creates a scheduler.
-     *
-     * @param loop runs tasks sequentially, and none before it is due
-     */
+    /** @param loop runs tasks sequentially, and none before it is due */
     public ProbeScheduler(
             Prober prober,
             CheckListener listener,
@@ -155,7 +146,7 @@ public final class ProbeScheduler implements Disposable {
         loop.schedule(() -> nodes.forEach(node -> checkSoon(node, MIN_HINT_INTERVAL)));
     }
 
-    /** Like {@link #requestEarlyChecks}, but with a shorter minimum interval, because an opinion is waiting for the results. */
+    /** Like {@link #requestEarlyChecks}, with a shorter minimum interval, because an opinion is waiting. */
     public void checkUrgently(Collection<NodeId> nodes) {
         loop.schedule(() -> nodes.forEach(node -> checkSoon(node, MIN_URGENT_INTERVAL)));
     }
@@ -165,7 +156,7 @@ public final class ProbeScheduler implements Disposable {
         loop.schedule(() -> {
             closed = true;
             timer.dispose();
-            states.values().forEach(this::removeSlot);
+            states.values().forEach(this::unschedule);
             states.clear();
         });
     }
@@ -194,7 +185,7 @@ public final class ProbeScheduler implements Disposable {
             CheckTarget now = targets.get(state.target.node());
             boolean gone = now == null || !now.address().equals(state.target.address());
             if (gone) {
-                removeSlot(state);
+                unschedule(state);
             }
             return gone;
         });
@@ -213,7 +204,7 @@ public final class ProbeScheduler implements Disposable {
         }
     }
 
-    private void removeSlot(TargetState state) {
+    private void unschedule(TargetState state) {
         queue.remove(state);
         state.waiting.forEach(MonoSink::success);
         state.waiting.clear();
@@ -277,11 +268,7 @@ public final class ProbeScheduler implements Disposable {
         startCheck(state, true);
     }
 
-    /**
-     * Starts a check.
-     *
-     * @param newConnection true for a requested check, because the node may have stopped accepting new connections
-     */
+    /** @param newConnection true for a requested check, because the node may have stopped accepting new connections */
     private void startCheck(TargetState state, boolean newConnection) {
         queue.remove(state);
         state.inFlight = true;

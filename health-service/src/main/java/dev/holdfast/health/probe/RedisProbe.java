@@ -10,10 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import reactor.core.publisher.Mono;
 
-/**
- * Sends {@code PING} to a Redis server, preceded by {@code AUTH} and followed by {@code ROLE} if the check declares
- * them.
- */
+/** Sends {@code PING} to a Redis server, with {@code AUTH} and {@code ROLE} if the check declares them. */
 final class RedisProbe implements ProtocolProbe {
 
     /** The start of the {@code ROLE} response, which is an array whose first element is the role. */
@@ -42,11 +39,7 @@ final class RedisProbe implements ProtocolProbe {
                         new String(received, UTF_8), check.authorization().isPresent(), role));
     }
 
-    /**
-     * Evaluates the response, or returns empty if it is incomplete.
-     *
-     * @param received all data received so far
-     */
+    /** Evaluates all data received so far, or returns empty if the response is incomplete. */
     static Optional<ProbeOutput> evaluate(String received, boolean authorized, Optional<RedisCheck.Role> role) {
         String rest = received;
         if (authorized) {
@@ -96,11 +89,7 @@ final class RedisProbe implements ProtocolProbe {
     private static String encodeCommand(String... words) {
         StringBuilder encoded = new StringBuilder("*" + words.length + "\r\n");
         for (String word : words) {
-            encoded.append('$')
-                    .append(word.getBytes(UTF_8).length)
-                    .append("\r\n")
-                    .append(word)
-                    .append("\r\n");
+            encoded.append("$" + word.getBytes(UTF_8).length + "\r\n" + word + "\r\n");
         }
         return encoded.toString();
     }

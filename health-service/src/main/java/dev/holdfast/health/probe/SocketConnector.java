@@ -38,11 +38,7 @@ final class SocketConnector {
         this(loops, TcpClient.newConnection().resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)));
     }
 
-    /**
-     * Creates a connector.
-     *
-     * @param client supplies the name resolver
-     */
+    /** @param client supplies the name resolver */
     SocketConnector(LoopResources loops, TcpClient client) {
         plain = client.runOn(loops, NATIVE);
 
@@ -88,8 +84,8 @@ final class SocketConnector {
     }
 
     /**
-     * Emits whether the node's host name still resolves to the address of {@code connection}. Emits true if the lookup fails,
-     * because gateways then keep using that address too. Lookups are cached for the record's TTL.
+     * Emits whether the node's host name still resolves to the address of {@code connection}. Emits true if the lookup
+     * fails, because gateways then keep using that address too. Lookups are cached for the record's TTL.
      */
     Mono<Boolean> isAddressCurrent(CheckTarget target, Channel connection) {
         String host = target.checkAddress().host();

@@ -41,10 +41,7 @@ final class SqlProbe implements ProtocolProbe {
     /** Larger query results are rejected. */
     private static final String MAX_RESULT_SIZE = "1M";
 
-    /**
-     * The oldest PostgreSQL version that has the queried functions. Setting it also skips the driver's compatibility
-     * steps.
-     */
+    /** The oldest version that has the queried functions. Setting it skips the driver's compatibility steps. */
     private static final String MIN_SERVER_VERSION = "10";
 
     private static final String STATE_QUERY = """
@@ -66,26 +63,19 @@ final class SqlProbe implements ProtocolProbe {
         this.timers = timers;
     }
 
-    /**
-     * A cached session.
-     *
-     * @param expiry closes the session unless it is reused first
-     */
+    /** A cached session. {@code expiry} closes it unless it is reused first. */
     private record Session(CheckTarget target, Connection connection, Disposable expiry) {}
 
     @Override
-    public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState connectionState) {
+    public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {
         Optional<PostgresCheck> declared = target.check().postgresql();
-        Mono<ProbeOutput> completed = connectionProbe.execute(target, connectionState);
-        return declared.isEmpty()
-                ? completed
-                : completed.flatMap(output -> {
-                    if (!output.outcome().isSuccess()) {
-                        return Mono.just(output);
-                    }
-                    connectionState.setPartialResponse("a PostgreSQL handshake response");
-                    return executeInVirtualThread(target, declared.get());
-                });
+        return connectionProbe.execute(target, state).flatMap(output -> {
+            if (declared.isEmpty() || !output.outcome().isSuccess()) {
+                return Mono.just(output);
+            }
+            state.setPartialResponse("a PostgreSQL handshake response");
+            return executeInVirtualThread(target, declared.get());
+        });
     }
 
     private Mono<ProbeOutput> executeInVirtualThread(CheckTarget target, PostgresCheck check) {

@@ -45,8 +45,6 @@ final class TlsClients<C> {
     private final C unverifying;
 
     /**
-     * Creates the default clients.
-     *
      * @param clientFactory creates a client with the given TLS configuration
      * @param spec supplies a new TLS specification for the protocol on each call
      */
@@ -76,11 +74,7 @@ final class TlsClients<C> {
                 .orElseGet(() -> newClient(context, verify, existing.serverName()));
     }
 
-    /**
-     * Creates a client.
-     *
-     * @param name the SNI name; the certificate may match it or the peer name that {@code context} uses
-     */
+    /** @param name the SNI name; the certificate may match it or the peer name that {@code context} uses */
     private C newClient(SslContext context, boolean verify, Optional<String> name) {
         return clientFactory.apply(tls -> tls.sslContext(context).handlerConfigurator(handler -> {
             SSLParameters parameters = handler.engine().getSSLParameters();
@@ -149,9 +143,7 @@ final class TlsClients<C> {
             return context.newEngine(buffers, name, 0);
         }
 
-        /**
-         * Sessions are resumed by name and port, which nodes may share. A hash in place of the port distinguishes them.
-         */
+        /** Sessions are resumed by name and port, which nodes may share, so a hash replaces the port. */
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers, String host, int port) {
             return context.newEngine(buffers, name, Objects.hash(host, port));

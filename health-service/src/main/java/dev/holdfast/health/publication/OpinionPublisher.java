@@ -87,8 +87,6 @@ public final class OpinionPublisher implements Disposable {
     private Optional<StoreVersion> convergedAt = Optional.empty();
 
     /**
-     * Creates a publisher.
-     *
      * @param worker runs one task at a time; tasks block on the store
      * @param restored this observer's stored state
      */
@@ -135,10 +133,7 @@ public final class OpinionPublisher implements Disposable {
         schedule(Duration.ZERO);
     }
 
-    /**
-     * Requests a reconciliation in case a change was missed. It is skipped if the store is unchanged since it last
-     * converged.
-     */
+    /** Requests a reconciliation in case a change was missed, unless the store is unchanged since it converged. */
     public void requestResync() {
         resyncRequested.set(true);
         schedule(Duration.ZERO);
@@ -229,12 +224,9 @@ public final class OpinionPublisher implements Disposable {
                         isolation.total());
         JournalEntry entry = JournalEntry.of(event, VerdictRecorder.ACTOR, message)
                 .with(Map.of(
-                        "observer",
-                        self.value(),
-                        "failingNodes",
-                        isolation.failing(),
-                        "previouslyUpNodes",
-                        isolation.total()));
+                        "observer", self.value(),
+                        "failingNodes", isolation.failing(),
+                        "previouslyUpNodes", isolation.total()));
         store.change(change -> {
             boolean already = change.observers().stream()
                     .anyMatch(observer -> observer.id().equals(self) && observer.isolated() == isolation.isolated());
@@ -289,18 +281,18 @@ public final class OpinionPublisher implements Disposable {
             return;
         }
         Instant requestedAt = clock.instant();
-        PublishResult publishResult = store.change(change -> {
+        PublishResult result = store.change(change -> {
             // A node that was reassigned to other observers must not be decided by this observer's old opinion.
             unassigned.forEach(node -> change.withdrawOpinion(self, node));
             return recordOpinions(change, unpublished, requestedAt);
         });
         unassigned.forEach(published::remove);
-        publishResult.opinions().forEach(local -> {
+        result.opinions().forEach(local -> {
             published.put(local.node(), local);
             metrics.recordPublication(Duration.between(local.opinion().since(), clock.instant()));
         });
-        publishResult.delayed().forEach(opinions::retract);
-        publishResult.verdicts().forEach(this::reportVerdict);
+        result.delayed().forEach(opinions::retract);
+        result.verdicts().forEach(this::reportVerdict);
     }
 
     private boolean isPublished(LocalOpinion local) {
@@ -342,12 +334,8 @@ public final class OpinionPublisher implements Disposable {
     /** The result of one transaction, including the opinions that were too delayed to publish. */
     private record PublishResult(List<LocalOpinion> opinions, List<LocalOpinion> delayed, List<NodeHealth> verdicts) {}
 
-    /**
-     * Identifies a state of the store.
-     *
-     * @param contacts included because a store may have been replaced during an outage and still have the same revision
-     */
-    private record StoreVersion(long contacts, Revision revision) {}
+    /** Includes the connection count, because a store that was replaced can have the same revision. */
+    private record StoreVersion(long connectionCount, Revision revision) {}
 
     private boolean isConverged() {
         return convergedAt.isPresent()
@@ -359,13 +347,13 @@ public final class OpinionPublisher implements Disposable {
         redeclared.clear();
         convergedAt = Optional.empty();
         try {
-            long contacts = store.connectionCount();
+            long connectionCount = store.connectionCount();
             VerdictReconciler.Plan plan = reconciler.plan();
             published.clear();
             Collection<LocalOpinion> local = opinions.allOpinions();
             applyPlan(plan, local);
             if (plan.isEmpty() && local.stream().allMatch(this::isPublished)) {
-                convergedAt = Optional.of(new StoreVersion(contacts, plan.revision()));
+                convergedAt = Optional.of(new StoreVersion(connectionCount, plan.revision()));
             }
         } catch (RuntimeException e) {
             reconcileRequested.set(true);
@@ -390,11 +378,7 @@ public final class OpinionPublisher implements Disposable {
         }
     }
 
-    /**
-     * Applies a plan.
-     *
-     * @param local the local opinions on the plan's nodes; those that are missing from the store are published again
-     */
+    /** Also publishes again those {@code local} opinions on the plan's nodes that are missing from the store. */
     private void applyPlan(VerdictReconciler.Plan plan, Collection<LocalOpinion> local) {
         plan.ownOpinions().forEach(opinion -> published.put(opinion.node(), opinion));
         if (!opinions.isolation().isolated()) {

@@ -138,10 +138,7 @@ final class VerdictReconciler {
                 .toList();
     }
 
-    /**
-     * Executes the parts of the plan that still apply, with at most {@code batchSize} nodes per transaction. Returns
-     * the new verdicts.
-     */
+    /** Executes what still applies, with at most {@code batchSize} nodes per transaction. Returns the new verdicts. */
     List<NodeHealth> execute(Plan plan, int batchSize) {
         if (!plan.lost().isEmpty() || !plan.expired().isEmpty()) {
             Set<ObserverId> lost = Set.copyOf(plan.lost());
@@ -158,11 +155,9 @@ final class VerdictReconciler {
             });
         }
         List<NodeHealth> verdicts = new ArrayList<>();
-        for (int from = 0; from < plan.outdatedVerdicts().size(); from += batchSize) {
-            List<NodeId> nodes = plan.outdatedVerdicts()
-                    .subList(
-                            from,
-                            Math.min(from + batchSize, plan.outdatedVerdicts().size()));
+        List<NodeId> outdated = plan.outdatedVerdicts();
+        for (int from = 0; from < outdated.size(); from += batchSize) {
+            List<NodeId> nodes = outdated.subList(from, Math.min(from + batchSize, outdated.size()));
             verdicts.addAll(store.change(change -> decide(change, nodes)));
         }
         return verdicts;

@@ -36,28 +36,21 @@ public final class VerdictDecider {
 
     private static VerdictDecision transitionTo(
             HealthStatus status, VerdictSnapshot snapshot, VoteTally tally, String reason) {
+        Optional<NodeHealth> current = snapshot.current();
         // A node without a verdict is already UNKNOWN, so a missing quorum is not a change.
-        HealthStatus before = snapshot.current().map(NodeHealth::status).orElse(HealthStatus.UNKNOWN);
-        boolean degradedBefore = snapshot.current().map(NodeHealth::degraded).orElse(false);
+        HealthStatus before = current.map(NodeHealth::status).orElse(HealthStatus.UNKNOWN);
+        boolean degradedBefore = current.map(NodeHealth::degraded).orElse(false);
         boolean degraded = isDegraded(status, degradedBefore, tally);
         if (before == status && degradedBefore == degraded) {
             return new VerdictDecision(tally, reason, Optional.empty());
         }
         Optional<HealthStatus> decided =
-                status == HealthStatus.UNKNOWN ? snapshot.current().flatMap(NodeHealth::decided) : Optional.of(status);
-        long incarnation =
-                snapshot.current().map(NodeHealth::incarnation).orElse(0L) + (status == HealthStatus.UNHEALTHY ? 1 : 0);
-        Instant since =
-                before == status ? snapshot.current().map(NodeHealth::since).orElse(snapshot.now()) : snapshot.now();
-        NodeHealth change = new NodeHealth(
-                snapshot.node(),
-                status,
-                decided,
-                incarnation,
-                since,
-                reason,
-                snapshot.current().map(NodeHealth::version).orElse(Revision.NONE),
-                degraded);
+                status == HealthStatus.UNKNOWN ? current.flatMap(NodeHealth::decided) : Optional.of(status);
+        long incarnation = current.map(NodeHealth::incarnation).orElse(0L) + (status == HealthStatus.UNHEALTHY ? 1 : 0);
+        Instant since = before == status ? current.map(NodeHealth::since).orElse(snapshot.now()) : snapshot.now();
+        Revision version = current.map(NodeHealth::version).orElse(Revision.NONE);
+        NodeHealth change =
+                new NodeHealth(snapshot.node(), status, decided, incarnation, since, reason, version, degraded);
         return new VerdictDecision(tally, reason, Optional.of(change));
     }
 

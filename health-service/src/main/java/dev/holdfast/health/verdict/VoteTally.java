@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 /**
  * The votes on one node.
  *
- * @param expected the number of observers of which a majority is required: the node's {@link ObserverAssignment}, or all observers
- *     while too few can vote
+ * @param expected the number of observers of which a majority is required: the node's {@link ObserverAssignment}, or
+ *     all observers while too few can vote
  * @param voters those that are live and not isolated, whether or not they have an opinion on the node
  * @param up number of voters that report UP
  * @param down number of voters that report DOWN

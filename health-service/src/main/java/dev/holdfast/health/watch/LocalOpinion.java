@@ -7,11 +7,7 @@ import dev.holdfast.model.network.Endpoint;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * An opinion of this observer, and the node address that it refers to.
- *
- * @param address the node's own address; the opinion does not apply to any other
- */
+/** An opinion of this observer, which applies to the node only at this address. */
 public record LocalOpinion(NodeOpinion opinion, Endpoint address) {
 
     public NodeId node() {

@@ -6,7 +6,7 @@ import java.util.Set;
 /** Receives changes of this observer's opinions. Called on the check loop's thread, so it must not block. */
 public interface OpinionListener {
 
-    /** Called when {@link OpinionTracker#currentOpinion} has changed for the node. It is empty once the node is no longer checked. */
+    /** Called when {@link OpinionTracker#currentOpinion} has changed or the node is no longer checked. */
     void opinionChanged(NodeId node);
 
     /** Called when {@link OpinionTracker#isolation} has changed. */

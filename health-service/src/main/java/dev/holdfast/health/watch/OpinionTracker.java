@@ -41,9 +41,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks this observer's opinion on every node that it checks, and whether the observer is isolated.
  *
- * <p>Only the check loop's thread modifies the state. {@link #currentOpinion}, {@link #lastProbe}, {@link #checkState} and
- * {@link #isolation} can be called on any thread. A DOWN opinion caused by possible network failures is deferred until
- * isolation is ruled out. Such failures are ignored while the observer is isolated, as are failures caused by an
+ * <p>Only the check loop's thread modifies the state. {@link #currentOpinion}, {@link #lastProbe}, {@link #checkState}
+ * and {@link #isolation} can be called on any thread. A DOWN opinion caused by possible network failures is deferred
+ * until isolation is ruled out. Such failures are ignored while the observer is isolated, as are failures caused by an
  * unavailable dependency.
  */
 public final class OpinionTracker implements CheckListener {
@@ -56,10 +56,7 @@ public final class OpinionTracker implements CheckListener {
      */
     private static final Duration ISOLATION_DECISION_TIMEOUT = Duration.ofSeconds(1);
 
-    /**
-     * A reachability summary is reused for one check per this many nodes, so the cost per check does not grow with the
-     * node count.
-     */
+    /** A reachability summary is reused for one check per this many nodes, to keep the cost per check constant. */
     private static final int NODES_PER_CHECK = 100;
 
     private final ObserverId self;
@@ -114,8 +111,8 @@ public final class OpinionTracker implements CheckListener {
     }
 
     /** Sets the dependency status of each cluster. Can be called on any thread. */
-    public void setDependencies(Map<ClusterId, DependencyStatus> entry) {
-        entry.forEach((cluster, now) -> {
+    public void setDependencies(Map<ClusterId, DependencyStatus> statuses) {
+        statuses.forEach((cluster, now) -> {
             Optional<ClusterId> before = dependencyStatus(cluster).unavailable();
             if (!now.unavailable().equals(before)) {
                 log.info(
@@ -127,7 +124,7 @@ public final class OpinionTracker implements CheckListener {
                                 .orElse("its dependencies have recovered; all failed checks count again"));
             }
         });
-        dependencies = entry;
+        dependencies = statuses;
     }
 
     public DependencyStatus dependencyStatus(ClusterId cluster) {
@@ -138,7 +135,7 @@ public final class OpinionTracker implements CheckListener {
     public Optional<LocalOpinion> currentOpinion(NodeId node) {
         return Optional.ofNullable(tracked.get(node))
                 .flatMap(entry -> entry.currentOpinion)
-                .filter(held -> !held.equals(retracted.get(node)));
+                .filter(local -> !local.equals(retracted.get(node)));
     }
 
     public Collection<LocalOpinion> allOpinions() {
@@ -158,7 +155,7 @@ public final class OpinionTracker implements CheckListener {
     public long count(Opinion opinion) {
         return tracked.values().stream()
                 .filter(entry ->
-                        entry.currentOpinion.filter(held -> held.is(opinion)).isPresent())
+                        entry.currentOpinion.filter(local -> local.is(opinion)).isPresent())
                 .count();
     }
 
@@ -231,7 +228,7 @@ public final class OpinionTracker implements CheckListener {
             // new partition.
             NodeCheckState checkState = entry.checkState.withoutNetworkFailures();
             entry.checkState = entry.currentOpinion
-                    .map(held -> checkState.withOpinion(held.opinion().opinion()))
+                    .map(local -> checkState.withOpinion(local.opinion().opinion()))
                     .orElse(NodeCheckState.NEW);
             listener.opinionChanged(opinion.node());
         }
@@ -288,17 +285,12 @@ public final class OpinionTracker implements CheckListener {
 
     /** Returns whether a dependency may still turn out to be the cause of the node's failures. */
     private boolean mayBeDependencyFailure(TrackedNode entry, Duration now) {
-        return !entry.checkState.hasOpinion(Opinion.DOWN)
-                && entry.lastProbe
-                        .filter(probe -> dependencyStatus(entry.cluster)
-                                .mayBeDependencyFailure(
-                                        probe.outcome(),
-                                        entry.checkState
-                                                .streak()
-                                                .map(Streak::since)
-                                                .orElse(now),
-                                        now))
-                        .isPresent();
+        if (entry.checkState.hasOpinion(Opinion.DOWN) || entry.lastProbe.isEmpty()) {
+            return false;
+        }
+        Duration since = entry.checkState.streak().map(Streak::since).orElse(now);
+        return dependencyStatus(entry.cluster)
+                .mayBeDependencyFailure(entry.lastProbe.get().outcome(), since, now);
     }
 
     /** Returns whether flap damping extends the recovery period of a DOWN node. */
@@ -324,9 +316,9 @@ public final class OpinionTracker implements CheckListener {
             entry.contraryChecks = 0;
             return;
         }
-        boolean held = entry.currentOpinion.filter(LocalOpinion::isDegraded).isPresent();
-        entry.contraryChecks = DegradationRule.countContraryOutcomes(entry.contraryChecks, held, outcome);
-        if (DegradationRule.shouldToggle(entry.contraryChecks, held, entry.check)) {
+        boolean degraded = entry.currentOpinion.filter(LocalOpinion::isDegraded).isPresent();
+        entry.contraryChecks = DegradationRule.countContraryOutcomes(entry.contraryChecks, degraded, outcome);
+        if (DegradationRule.shouldToggle(entry.contraryChecks, degraded, entry.check)) {
             entry.contraryChecks = 0;
             changeOpinion(node, entry, Opinion.UP, now);
         }
@@ -374,11 +366,11 @@ public final class OpinionTracker implements CheckListener {
                 new IsolationSnapshot(reachability(now), false, suspectedSince, canWait, settings));
         return switch (decision) {
             case IsolationDecision.Connected _ -> true;
-            case IsolationDecision.Undecided inconclusive -> {
+            case IsolationDecision.Undecided undecided -> {
                 // For the same summary, a longer list includes the nodes that were already requested.
-                if (inconclusive.nodesToCheck().size() > requestedChecks) {
-                    requestedChecks = inconclusive.nodesToCheck().size();
-                    listener.requestUrgentChecks(Set.copyOf(inconclusive.nodesToCheck()));
+                if (undecided.nodesToCheck().size() > requestedChecks) {
+                    requestedChecks = undecided.nodesToCheck().size();
+                    listener.requestUrgentChecks(Set.copyOf(undecided.nodesToCheck()));
                 }
                 yield false;
             }
@@ -444,8 +436,8 @@ public final class OpinionTracker implements CheckListener {
         });
     }
 
-    private void changeIsolation(boolean isolated, int failing, int held) {
-        isolation = new IsolationStatus(isolated, failing, held, clock.instant());
+    private void changeIsolation(boolean isolated, int failing, int total) {
+        isolation = new IsolationStatus(isolated, failing, total, clock.instant());
         listener.isolationChanged();
     }
 
@@ -513,12 +505,12 @@ public final class OpinionTracker implements CheckListener {
 
         NodeReachability toReachability(NodeId node, Duration window) {
             Optional<Duration> since = checkState.streak().map(Streak::since);
-            boolean inconclusive = checkState.isPossiblyUnreachable();
+            boolean failing = checkState.isPossiblyUnreachable();
             Duration detectionTime = check.maxDetectionTime();
             return new NodeReachability(
                     node,
-                    inconclusive ? since : Optional.empty(),
-                    inconclusive ? Optional.empty() : since,
+                    failing ? since : Optional.empty(),
+                    failing ? Optional.empty() : since,
                     checkedAt,
                     detectionTime.compareTo(window) > 0 ? detectionTime : window);
         }

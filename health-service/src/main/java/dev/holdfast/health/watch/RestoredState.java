@@ -16,12 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * The stored state from which a starting observer resumes, so that its restart changes no verdict.
- *
- * @param opinions its opinion on each node
- * @param isolated whether it was isolated
- */
+/** The stored state from which a starting observer resumes, so that its restart changes no verdict. */
 public record RestoredState(List<LocalOpinion> opinions, boolean isolated) {
 
     public static final RestoredState NONE = new RestoredState(List.of(), false);
@@ -62,13 +57,7 @@ public record RestoredState(List<LocalOpinion> opinions, boolean isolated) {
                 .isPresent();
     }
 
-    /**
-     * Returns this observer's opinions.
-     *
-     * @param nodes the stored nodes
-     * @param opinions the stored opinions on these nodes. They are deleted with their node, so they refer to its
-     *     current address
-     */
+    /** Returns this observer's opinions. They are deleted with their node, so they refer to its current address. */
     public static List<LocalOpinion> opinionsOf(ObserverId self, List<Node> nodes, List<NodeOpinion> opinions) {
         Map<NodeId, Endpoint> addresses = nodes.stream().collect(Collectors.toMap(Node::id, Node::address));
         return opinions.stream()

@@ -6,6 +6,7 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import io.netty.resolver.AddressResolver;
 import io.netty.resolver.AddressResolverGroup;
 import io.netty.resolver.InetNameResolver;
@@ -39,7 +40,11 @@ class HttpProbeTest {
         DisposableServer old = serve("127.0.0.1", 0);
         DisposableServer moved = serve("127.0.0.2", old.port());
         CheckTarget target = new CheckTarget(
-                new NodeId("app-1"), new ClusterId("app"), new Endpoint("app.test", old.port()), HealthCheck.DEFAULT);
+                new NodeId("app-1"),
+                new ClusterId("app"),
+                new Endpoint("app.test", old.port()),
+                HealthCheck.DEFAULT,
+                NodeTls.DEFAULT);
         try {
             http.execute(target, new ConnectionState(false)).block();
             record = null;

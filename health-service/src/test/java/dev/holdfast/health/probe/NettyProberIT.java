@@ -14,6 +14,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -208,7 +209,8 @@ class NettyProberIT {
                     new NodeId("shop-1"),
                     new ClusterId("shop"),
                     new Endpoint("255.255.255.255", 80),
-                    check(type, "/", "200", true));
+                    check(type, "/", "200", true),
+                    NodeTls.DEFAULT);
             ProbeResult result = prober.probe(target).blockOptional().orElseThrow();
             assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNREACHABLE);
         }
@@ -243,7 +245,8 @@ class NettyProberIT {
                 new NodeId("shop-1"),
                 new ClusterId("shop"),
                 new Endpoint("no-such-host.invalid", 80),
-                http("/", "200"));
+                http("/", "200"),
+                NodeTls.DEFAULT);
         assertThat(prober.probe(target).blockOptional().orElseThrow().outcome()).isEqualTo(ProbeOutcome.UNREACHABLE);
     }
 
@@ -372,7 +375,8 @@ class NettyProberIT {
     }
 
     private static CheckTarget target(int port, HealthCheck check) {
-        return new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("127.0.0.1", port), check);
+        return new CheckTarget(
+                new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("127.0.0.1", port), check, NodeTls.DEFAULT);
     }
 
     private static HealthCheck http(String path, String expected) {

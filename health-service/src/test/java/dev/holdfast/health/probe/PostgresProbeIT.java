@@ -11,6 +11,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresServer;
 import java.io.IOException;
@@ -213,7 +214,8 @@ class PostgresProbeIT {
     }
 
     private String probe(Endpoint address, HealthCheck check) {
-        ProbeResult result = prober.probe(new CheckTarget(new NodeId("pg-1"), new ClusterId("orders"), address, check))
+        ProbeResult result = prober.probe(
+                        new CheckTarget(new NodeId("pg-1"), new ClusterId("orders"), address, check, NodeTls.DEFAULT))
                 .blockOptional()
                 .orElseThrow();
         return result.outcome() + ": " + result.detail();

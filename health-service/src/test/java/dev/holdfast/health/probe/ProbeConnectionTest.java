@@ -7,6 +7,7 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -25,7 +26,11 @@ import reactor.core.publisher.Hooks;
 class ProbeConnectionTest {
 
     private static final CheckTarget TARGET = new CheckTarget(
-            new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("10.0.0.1", 80), HealthCheck.DEFAULT);
+            new NodeId("shop-1"),
+            new ClusterId("shop"),
+            new Endpoint("10.0.0.1", 80),
+            HealthCheck.DEFAULT,
+            NodeTls.DEFAULT);
 
     private static final Duration LIFETIME = Duration.ofSeconds(7);
 

@@ -9,6 +9,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -200,8 +201,8 @@ class ProbeSchedulerTest {
         time.advanceTimeBy(Duration.ofMillis(10));
         int before = sampleAddresses.size();
         Endpoint newAddress = new Endpoint("10.0.0.2", 80);
-        scheduler.setTargets(
-                Map.of(NODE, new CheckTarget(NODE, new ClusterId("shop"), newAddress, HealthCheck.DEFAULT)));
+        scheduler.setTargets(Map.of(
+                NODE, new CheckTarget(NODE, new ClusterId("shop"), newAddress, HealthCheck.DEFAULT, NodeTls.DEFAULT)));
         time.advanceTimeBy(INTERVAL.multipliedBy(3));
         assertThat(reply).hasValue("moved");
         assertThat(sampleAddresses.subList(before, sampleAddresses.size()))
@@ -380,7 +381,9 @@ class ProbeSchedulerTest {
     private void setTargets(NodeId... nodes) {
         Map<NodeId, CheckTarget> targets = new HashMap<>();
         for (NodeId node : nodes) {
-            targets.put(node, new CheckTarget(node, new ClusterId("shop"), new Endpoint("10.0.0.1", 80), check));
+            targets.put(
+                    node,
+                    new CheckTarget(node, new ClusterId("shop"), new Endpoint("10.0.0.1", 80), check, NodeTls.DEFAULT));
         }
         if (startsByNode.isEmpty()) {
             scheduler.start();

@@ -13,6 +13,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.testing.FreePort;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -235,8 +236,8 @@ class ProtocolProbesIT {
                 .readValue(
                         ("{" + fields + defaultTimeout + "}").replace('\'', '"').replace("\\b", "\\\\b"),
                         HealthCheck.class);
-        CheckTarget target =
-                new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("127.0.0.1", port), check);
+        CheckTarget target = new CheckTarget(
+                new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("127.0.0.1", port), check, NodeTls.DEFAULT);
         ProbeResult result = prober.probe(target).blockOptional().orElseThrow();
         return result.outcome() + ": " + result.detail();
     }

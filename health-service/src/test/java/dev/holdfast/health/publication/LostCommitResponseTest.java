@@ -18,6 +18,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -64,7 +65,8 @@ class LostCommitResponseTest implements OpinionListener {
             change.put(StoreFixtures.cluster("shop"));
             return change.put(StoreFixtures.node("node-1", "shop", "north", "a"));
         });
-        CheckTarget target = new CheckTarget(node.id(), node.cluster(), node.address(), HealthCheck.DEFAULT);
+        CheckTarget target =
+                new CheckTarget(node.id(), node.cluster(), node.address(), HealthCheck.DEFAULT, NodeTls.DEFAULT);
         tracker.onTargetsChanged(Map.of(node.id(), target));
         recordChecks(target, ProbeOutcome.SUCCESS, 1);
         time.advanceTimeBy(Duration.ofSeconds(1));

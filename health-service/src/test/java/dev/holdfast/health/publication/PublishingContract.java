@@ -33,6 +33,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ObserverRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -246,7 +247,7 @@ abstract class PublishingContract {
     }
 
     private static CheckTarget target(NodeId node) {
-        return new CheckTarget(node, CLUSTER, ADDRESS, HealthCheck.DEFAULT);
+        return new CheckTarget(node, CLUSTER, ADDRESS, HealthCheck.DEFAULT, NodeTls.DEFAULT);
     }
 
     private void declare() {

@@ -14,6 +14,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -38,7 +39,7 @@ class DependentNodeTest {
     private static final NodeId NODE = new NodeId("shop-1");
 
     private static final CheckTarget TARGET =
-            new CheckTarget(NODE, SHOP, new Endpoint("10.0.0.1", 80), HealthCheck.DEFAULT);
+            new CheckTarget(NODE, SHOP, new Endpoint("10.0.0.1", 80), HealthCheck.DEFAULT, NodeTls.DEFAULT);
 
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 

@@ -14,6 +14,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -46,7 +47,8 @@ class ManyUnresponsiveNodesTest implements OpinionListener {
     void doesNotScanAllNodesForEachFailure() {
         for (int node = 1; node <= NODES; node++) {
             NodeId id = new NodeId("shop-" + node);
-            targets.put(id, new CheckTarget(id, SHOP, new Endpoint("10.0.0.1", 80), HealthCheck.DEFAULT));
+            targets.put(
+                    id, new CheckTarget(id, SHOP, new Endpoint("10.0.0.1", 80), HealthCheck.DEFAULT, NodeTls.DEFAULT));
         }
         tracker.onTargetsChanged(targets);
         tracker.setDependencies(countingDependencyMap());

@@ -17,8 +17,7 @@ public final class BalancingValidator {
 
     private BalancingValidator() {}
 
-    /** Validates a cluster declaration. */
-    static void check(ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+    static void check(ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         Balancing balancing = declared.balancing();
         if (balancing.policy() == BalancingPolicy.CONSISTENT_HASH) {
             checkConsistentHashConflicts(balancing, violations);
@@ -27,7 +26,7 @@ public final class BalancingValidator {
                     "balancing.hashKey",
                     "applies only to the CONSISTENT_HASH policy; set that policy or remove this field");
         }
-        balancing.regions().ifPresent(regions -> checkRegions(regions, existingResources, violations));
+        balancing.regions().ifPresent(regions -> checkRegions(regions, existing, violations));
         boolean hasPrimary = declared.failoverPolicy().isPresent();
         checkRoutes(declared.routes(), hasPrimary, violations);
         List<NodeDeclaration> nodes = declared.nodes();
@@ -45,10 +44,8 @@ public final class BalancingValidator {
     }
 
     private static void checkConsistentHashConflicts(Balancing balancing, Violations violations) {
-        if (balancing
-                .hashKey()
-                .filter(key -> key.header().isPresent() && key.cookie().isPresent())
-                .isPresent()) {
+        var key = balancing.hashKey().orElse(null);
+        if (key != null && key.header().isPresent() && key.cookie().isPresent()) {
             violations.add("balancing.hashKey.cookie", "cannot be combined with header; remove one of them");
         }
         if (balancing.preferZone()) {
@@ -65,8 +62,7 @@ public final class BalancingValidator {
         }
     }
 
-    private static void checkRegions(
-            RegionPreference declared, ExistingResources existingResources, Violations violations) {
+    private static void checkRegions(RegionPreference declared, ExistingResources existing, Violations violations) {
         String order = "balancing.regions.order";
         String clients = "balancing.regions.clients";
         boolean byClient = declared.policy() == RegionPolicy.GEOGRAPHIC;
@@ -83,15 +79,15 @@ public final class BalancingValidator {
                             ? "is required for the GEOGRAPHIC policy; map client subnets to their preferred regions"
                             : "applies only to the GEOGRAPHIC policy; set that policy or remove this field");
         }
-        checkRegionsExist(order, declared.order(), existingResources, violations);
-        checkRegionsExist(clients, declared.clients().values(), existingResources, violations);
+        checkRegionsExist(order, declared.order(), existing, violations);
+        checkRegionsExist(clients, declared.clients().values(), existing, violations);
     }
 
     /** Skips null entries, which field-level validation reports. */
     private static void checkRegionsExist(
-            String field, Collection<RegionId> regions, ExistingResources existingResources, Violations violations) {
+            String field, Collection<RegionId> regions, ExistingResources existing, Violations violations) {
         regions.stream()
-                .filter(region -> region != null && !existingResources.zones().containsKey(region))
+                .filter(region -> region != null && !existing.zones().containsKey(region))
                 .distinct()
                 .forEach(region -> violations.add(field, "region " + region + " is not declared"));
     }

@@ -4,7 +4,7 @@ import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
 import java.util.ArrayList;
@@ -49,30 +49,22 @@ public record ClusterChangePlan(
         }
     }
 
-    /**
-     * Computes the plan.
-     *
-     * @param declared a declaration that has passed validation
-     * @param dynamicNodes dynamically managed nodes, which are retained although {@code declared} omits them
-     */
+    /** Plans a validated declaration. {@code dynamicNodes} are retained although the declaration omits them. */
     public static ClusterChangePlan of(
-            ClusterId id,
-            ClusterDeclaration declared,
-            Optional<ClusterState.ClusterSnapshot> existing,
-            Set<NodeId> dynamicNodes) {
+            ClusterId id, ClusterDeclaration declared, Optional<ClusterSnapshot> existing, Set<NodeId> dynamicNodes) {
         boolean hookIsNew = declared.synchronization().isPresent()
                 && existing.filter(before ->
                                 before.cluster().settings().synchronization().isEmpty())
                         .isPresent();
         UnaryOperator<Node> applyNewHook = hookIsNew
                 ? node -> NodeMapper.withNewSynchronizationHook(
-                        node, existing.flatMap(clusterSnapshot -> clusterSnapshot.healthOf(node.id())))
+                        node, existing.flatMap(snapshot -> snapshot.healthOf(node.id())))
                 : UnaryOperator.identity();
         Map<NodeId, Node> unmatched = new LinkedHashMap<>();
         List<Node> added = new ArrayList<>();
         List<NodeChange> changed = new ArrayList<>();
         List<Node> assumedSynchronized = new ArrayList<>();
-        for (Node node : existing.map(ClusterState.ClusterSnapshot::nodes).orElse(List.of())) {
+        for (Node node : existing.map(ClusterSnapshot::nodes).orElse(List.of())) {
             if (!dynamicNodes.contains(node.id())) {
                 unmatched.put(node.id(), node);
             } else if (!applyNewHook.apply(node).equals(node)) {
@@ -93,7 +85,7 @@ public record ClusterChangePlan(
             }
         }
         return new ClusterChangePlan(
-                existing.map(clusterSnapshot -> clusterSnapshot.cluster().settings()),
+                existing.map(snapshot -> snapshot.cluster().settings()),
                 declared.toSettings(),
                 added,
                 changed,

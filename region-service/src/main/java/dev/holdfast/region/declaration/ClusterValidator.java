@@ -4,6 +4,7 @@ import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.Route;
+import dev.holdfast.region.declaration.ExistingResources.RouteKey;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -21,55 +22,47 @@ public final class ClusterValidator {
     private ClusterValidator() {}
 
     public static void check(
-            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
-        declared.id()
-                .filter(given -> !given.equals(id))
-                .ifPresent(given ->
-                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
-        checkRoutes(id, declared.routes(), existingResources, violations);
-        HealthCheckValidator.check(declared.check(), existingResources, violations);
-        DependencyValidator.check(id, declared, existingResources, violations);
-        BalancingValidator.check(declared, existingResources, violations);
+            ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
+        violations.checkId(declared.id(), id);
+        checkRoutes(id, declared.routes(), existing, violations);
+        HealthCheckValidator.check(declared.check(), existing, violations);
+        DependencyValidator.check(id, declared, existing, violations);
+        BalancingValidator.check(declared, existing, violations);
         LimitValidator.check(declared, violations);
-        declared.retries()
-                .perTryTimeout()
-                .ifPresent(timeout -> checkAtMost(
-                        "retries.perTryTimeout",
-                        timeout,
-                        "requestTimeout",
-                        declared.retries().requestTimeout(),
-                        violations));
-        declared.ejection()
-                .slowAfter()
-                .ifPresent(slow -> checkAtMost(
-                        "ejection.slowAfter",
-                        slow,
-                        "retries.requestTimeout",
-                        declared.retries().requestTimeout(),
-                        violations));
-        checkAtMost(
-                "ejection.baseEjectionTime",
-                declared.ejection().baseEjectionTime(),
-                "maxEjectionTime",
-                declared.ejection().maxEjectionTime(),
-                violations);
+        checkDurations(declared, violations);
         declared.synchronization().ifPresent(hook -> checkPath("synchronization.path", hook.path(), violations));
         declared.restart()
                 .ifPresent(hook -> HookValidator.checkUrl(
                         "restart.url", hook.url(), "http://10.0.0.1:9900/restart/{node}", violations));
         declared.postgresql()
                 .ifPresent(settings -> HookValidator.check("postgresql.failover", settings.failover(), violations));
-        NodeValidator.checkAll(id, declared.nodes(), existingResources, violations);
-        PostgresValidator.check(id, declared, existingResources, violations);
-        PublicationValidator.check(id, declared, existingResources, violations);
-        WebhookValidator.check(declared, existingResources, violations);
-        SpareValidator.check(declared, existingResources, violations);
-        TrafficValidator.check(id, declared, existingResources, violations);
+        NodeValidator.checkAll(id, declared.nodes(), existing, violations);
+        PostgresValidator.check(id, declared, existing, violations);
+        PublicationValidator.check(id, declared, existing, violations);
+        declared.webhook().ifPresent(webhook -> WebhookValidator.check(declared, webhook, existing, violations));
+        SpareValidator.check(declared, existing, violations);
+        TrafficValidator.check(id, declared, existing, violations);
+    }
+
+    private static void checkDurations(ClusterDeclaration declared, Violations violations) {
+        var retries = declared.retries();
+        var ejection = declared.ejection();
+        Duration limit = retries.requestTimeout();
+        retries.perTryTimeout()
+                .ifPresent(
+                        timeout -> violations.checkAtMost("retries.perTryTimeout", timeout, "requestTimeout", limit));
+        ejection.slowAfter()
+                .ifPresent(slow -> violations.checkAtMost("ejection.slowAfter", slow, "retries.requestTimeout", limit));
+        violations.checkAtMost(
+                "ejection.baseEjectionTime",
+                ejection.baseEjectionTime(),
+                "maxEjectionTime",
+                ejection.maxEjectionTime());
     }
 
     private static void checkRoutes(
-            ClusterId id, List<Route> routes, ExistingResources existingResources, Violations violations) {
-        Map<ExistingResources.RouteKey, Integer> seen = new HashMap<>();
+            ClusterId id, List<Route> routes, ExistingResources existing, Violations violations) {
+        Map<RouteKey, Integer> seen = new HashMap<>();
         for (int i = 0; i < routes.size(); i++) {
             Route route = routes.get(i);
             if (route == null) {
@@ -80,24 +73,18 @@ public final class ClusterValidator {
                 violations.add("routes[" + i + "].pathPrefix", "must be in normalized form; use " + normalized);
                 continue;
             }
-            ExistingResources.RouteKey key = ExistingResources.RouteKey.of(route);
+            RouteKey key = RouteKey.of(route);
             Integer first = seen.putIfAbsent(key, i);
             if (first != null) {
                 violations.add("routes[" + i + "]", "duplicates routes[" + first + "]");
             }
-            ClusterId owner = existingResources.routes().get(key);
+            ClusterId owner = existing.routes().get(key);
             if (owner != null && !owner.equals(id)) {
                 violations.addConflict(
                         ProblemCode.ROUTE_TAKEN,
                         "routes[" + i + "]",
                         "route " + route.host() + route.pathPrefix() + " is already used by cluster " + owner);
             }
-        }
-    }
-
-    static void checkAtMost(String field, Duration value, String boundName, Duration bound, Violations violations) {
-        if (value.compareTo(bound) > 0) {
-            violations.add(field, "must not be longer than " + boundName + " (got " + value + ", limit " + bound + ")");
         }
     }
 

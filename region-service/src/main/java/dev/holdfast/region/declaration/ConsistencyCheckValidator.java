@@ -15,11 +15,7 @@ final class ConsistencyCheckValidator {
 
     private ConsistencyCheckValidator() {}
 
-    /**
-     * Validates a list of consistency checks.
-     *
-     * @param field path of the list in the document
-     */
+    /** @param field path of the list in the document */
     static void check(String field, List<ConsistencyCheck> checks, Violations violations) {
         Map<String, Integer> names = new HashMap<>();
         for (int i = 0; i < checks.size(); i++) {

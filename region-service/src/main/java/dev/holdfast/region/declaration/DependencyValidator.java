@@ -11,8 +11,7 @@ final class DependencyValidator {
 
     private DependencyValidator() {}
 
-    static void check(
-            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         List<ClusterId> dependencies = declared.check().dependsOn();
         if (!dependencies.isEmpty() && declared.failoverPolicy().isPresent()) {
             violations.add(
@@ -29,9 +28,9 @@ final class DependencyValidator {
             }
             if (other.equals(id)) {
                 violations.add(field, "must not reference the cluster itself");
-            } else if (!existingResources.dependencies().containsKey(other)) {
+            } else if (!existing.dependencies().containsKey(other)) {
                 violations.add(field, "cluster " + other + " is not declared; declare it first");
-            } else if (existingResources.dependsOn(other, id)) {
+            } else if (existing.dependsOn(other, id)) {
                 violations.add(
                         field,
                         "creates a dependency cycle: " + other

@@ -8,14 +8,15 @@ import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterDependencies;
+import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.Route;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +29,8 @@ import java.util.stream.Stream;
  * @param httpClusters the clusters that serve HTTP
  * @param published the cluster that owns each published name
  * @param dependencies the health check dependencies of each cluster
- * @param dynamicNodes the dynamically managed nodes of the cluster being validated, which its declaration omits; none of
- *     them is a spare
+ * @param dynamicNodes the dynamically managed nodes of the cluster being validated, which its declaration omits; none
+ *     of them is a spare
  */
 public record ExistingResources(
         Map<RegionId, List<ZoneId>> zones,
@@ -55,27 +56,25 @@ public record ExistingResources(
     public static ExistingResources of(List<Region> regions, List<Cluster> clusters, List<Node> nodes) {
         Map<RegionId, List<ZoneId>> zones = new HashMap<>();
         regions.forEach(region -> zones.put(region.id(), region.zones()));
-        Map<RouteKey, ClusterId> routes = new HashMap<>();
-        clusters.forEach(
-                cluster -> cluster.settings().routes().forEach(route -> routes.put(RouteKey.of(route), cluster.id())));
-        Map<Integer, ClusterId> listeners = new HashMap<>();
-        clusters.forEach(cluster -> cluster.settings()
-                .postgresql()
-                .ifPresent(postgresql ->
-                        postgresql.listeners().ports().forEach(port -> listeners.put(port, cluster.id()))));
         Map<NodeId, ClusterId> owners = new HashMap<>();
         nodes.forEach(node -> owners.put(node.id(), node.cluster()));
+        Map<RouteKey, ClusterId> routes = new HashMap<>();
+        Map<Integer, ClusterId> listeners = new HashMap<>();
         Map<String, ClusterId> published = new HashMap<>();
-        clusters.forEach(cluster -> cluster.settings()
-                .publish()
-                .ifPresent(publish -> publishedNames(publish).forEach(name -> published.put(name, cluster.id()))));
-        Set<ClusterId> httpClusters = clusters.stream()
-                .filter(cluster -> cluster.settings().postgresql().isEmpty())
-                .map(Cluster::id)
-                .collect(Collectors.toSet());
-        Map<ClusterId, List<ClusterId>> dependencies = clusters.stream()
-                .collect(Collectors.toMap(
-                        Cluster::id, cluster -> cluster.settings().check().dependsOn()));
+        Set<ClusterId> httpClusters = new HashSet<>();
+        Map<ClusterId, List<ClusterId>> dependencies = new HashMap<>();
+        for (Cluster cluster : clusters) {
+            ClusterId id = cluster.id();
+            ClusterSettings settings = cluster.settings();
+            settings.routes().forEach(route -> routes.put(RouteKey.of(route), id));
+            settings.publish().ifPresent(publish -> publishedNames(publish).forEach(name -> published.put(name, id)));
+            dependencies.put(id, settings.check().dependsOn());
+            if (settings.postgresql().isPresent()) {
+                settings.postgresql().get().listeners().ports().forEach(port -> listeners.put(port, id));
+            } else {
+                httpClusters.add(id);
+            }
+        }
         return new ExistingResources(zones, routes, listeners, owners, httpClusters, published, dependencies, Set.of());
     }
 
@@ -109,8 +108,8 @@ public record ExistingResources(
     }
 
     /**
-     * The identity of a route: {@code /shop} and {@code /shop/} match the same requests. {@link RoutePathNormalizer} rules out
-     * all other equivalent spellings.
+     * The identity of a route: {@code /shop} and {@code /shop/} match the same requests. {@link RoutePathNormalizer}
+     * rules out all other equivalent spellings.
      */
     public record RouteKey(String host, String pathPrefix) {
 

@@ -9,7 +9,7 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.check.HttpCheck;
 import dev.holdfast.model.check.PostgresCheck;
 import dev.holdfast.model.check.TcpCheck;
-import dev.holdfast.model.hook.RestartHook;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -39,22 +39,18 @@ public final class HealthCheckValidator {
      * because the secret is sent only to the nodes of the cluster.
      */
     public static HealthCheck resolveSecret(HealthCheck declared, Optional<HealthCheck> stored, Violations violations) {
-        if (declared.authorization().filter(RestartHook.MASKED::equals).isEmpty()) {
+        if (!HookSecretResolver.isMasked(declared.authorization())) {
             return declared;
         }
         Optional<String> secret = stored.flatMap(HealthCheck::authorization);
-        if (secret.isEmpty()) {
-            violations.add(
-                    "check.authorization",
-                    "the masked value cannot be reused because no secret is stored; send the full secret");
-        }
+        violations.addIf(secret.isEmpty(), "check.authorization", HookSecretResolver.NO_STORED_SECRET);
         return declared.withAuthorization(secret);
     }
 
-    static void check(HealthCheck check, ExistingResources existingResources, Violations violations) {
+    static void check(HealthCheck check, ExistingResources existing, Violations violations) {
         checkDurations("check.", check, violations);
         check.regions().forEach((region, overrides) -> {
-            if (!existingResources.zones().containsKey(region)) {
+            if (!existing.zones().containsKey(region)) {
                 violations.add("check.regions." + region, "region " + region + " is not declared");
             } else if (overrides != null) {
                 checkDurations("check.regions." + region + ".", check.forRegion(region), violations);
@@ -76,14 +72,12 @@ public final class HealthCheckValidator {
 
     private static void checkDurations(String prefix, HealthCheck check, Violations violations) {
         check.fastInterval()
-                .ifPresent(fast -> ClusterValidator.checkAtMost(
-                        prefix + "fastInterval", fast, "interval", check.interval(), violations));
+                .ifPresent(fast -> violations.checkAtMost(prefix + "fastInterval", fast, "interval", check.interval()));
         String shorter = check.fastInterval().isPresent() ? "fastInterval" : "interval";
-        ClusterValidator.checkAtMost(
-                prefix + "timeout", check.timeout(), shorter, check.effectiveFastInterval(), violations);
+        violations.checkAtMost(prefix + "timeout", check.timeout(), shorter, check.effectiveFastInterval());
         check.degradedAfter()
-                .ifPresent(bound -> ClusterValidator.checkAtMost(
-                        prefix + "degradedAfter", bound, "timeout", check.timeout(), violations));
+                .ifPresent(
+                        bound -> violations.checkAtMost(prefix + "degradedAfter", bound, "timeout", check.timeout()));
     }
 
     private static void checkTypeSpecificFields(HealthCheck check, Violations violations) {
@@ -108,7 +102,7 @@ public final class HealthCheckValidator {
         if (type == CheckType.DNS && check.dns().isEmpty()) {
             violations.add(
                     "check.dns",
-                    "is required for check type DNS; set the name to " + "resolve, such as {name: shop.example.com}");
+                    "is required for check type DNS; set the name to resolve, such as {name: shop.example.com}");
         }
     }
 
@@ -142,10 +136,8 @@ public final class HealthCheckValidator {
         long repetitions = 1;
         Matcher repetition = REPETITION.matcher(pattern);
         while (repetition.find() && repetitions <= MAX_REPETITIONS) {
-            String upperBound =
-                    repetition.group(2) == null || repetition.group(2).isEmpty()
-                            ? repetition.group(1)
-                            : repetition.group(2);
+            String upper = repetition.group(2);
+            String upperBound = upper == null || upper.isEmpty() ? repetition.group(1) : upper;
             repetitions *= Math.max(1, Long.parseLong(upperBound));
         }
         if (repetitions > MAX_REPETITIONS) {
@@ -159,7 +151,7 @@ public final class HealthCheckValidator {
         } catch (PatternSyntaxException e) {
             violations.add(
                     field,
-                    "must be a valid RE2 regular expression (lookaround and " + "backreferences are not supported): "
+                    "must be a valid RE2 regular expression (lookaround and backreferences are not supported): "
                             + e.getDescription());
         }
     }
@@ -201,11 +193,10 @@ public final class HealthCheckValidator {
     }
 
     private static void checkCertificate(CertificateCheck certificate, Violations violations) {
-        certificate
-                .failedBefore()
-                .ifPresent(failed -> certificate
-                        .degradedBefore()
-                        .ifPresent(degraded -> ClusterValidator.checkAtMost(
-                                "check.certificate.failedBefore", failed, "degradedBefore", degraded, violations)));
+        Optional<Duration> failed = certificate.failedBefore();
+        Optional<Duration> degraded = certificate.degradedBefore();
+        if (failed.isPresent() && degraded.isPresent()) {
+            violations.checkAtMost("check.certificate.failedBefore", failed.get(), "degradedBefore", degraded.get());
+        }
     }
 }

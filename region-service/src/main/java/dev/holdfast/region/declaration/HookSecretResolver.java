@@ -14,13 +14,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Replaces masked hook secrets with the stored values, so that a client can read a declaration, edit it and send it
- * back.
- */
+/** Replaces masked hook secrets with the stored values, so that a client can edit and resend a declaration. */
 public final class HookSecretResolver {
 
+    static final String NO_STORED_SECRET =
+            "the masked value cannot be reused because no secret is stored; send the full secret";
+
     private HookSecretResolver() {}
+
+    static boolean isMasked(Optional<String> secret) {
+        return secret.equals(Optional.of(RestartHook.MASKED));
+    }
 
     /**
      * Returns the declared restart hook with a masked secret replaced by that of {@code stored}. Adds a violation if
@@ -28,16 +32,12 @@ public final class HookSecretResolver {
      */
     public static Optional<RestartHook> resolve(
             Optional<RestartHook> declared, Optional<RestartHook> stored, Violations violations) {
-        if (declared.flatMap(RestartHook::authorization)
-                .filter(RestartHook.MASKED::equals)
-                .isEmpty()) {
+        if (!isMasked(declared.flatMap(RestartHook::authorization))) {
             return declared;
         }
         Optional<String> secret = stored.flatMap(RestartHook::authorization);
         if (secret.isEmpty()) {
-            violations.add(
-                    "restart.authorization",
-                    "the masked value cannot be reused because no secret is stored; send the full secret");
+            violations.add("restart.authorization", NO_STORED_SECRET);
         } else if (!stored.map(HookSecretResolver::origin).equals(declared.map(HookSecretResolver::origin))) {
             violations.add(
                     "restart.authorization",
@@ -71,14 +71,12 @@ public final class HookSecretResolver {
 
     private static WebhookSettings resolveSharedSecret(
             WebhookSettings declared, Optional<WebhookSettings> stored, Violations violations) {
-        if (declared.authorization().filter(RestartHook.MASKED::equals).isEmpty()) {
+        if (!isMasked(declared.authorization())) {
             return declared;
         }
         Optional<String> secret = stored.flatMap(WebhookSettings::authorization);
         if (secret.isEmpty()) {
-            violations.add(
-                    "webhook.authorization",
-                    "the masked value cannot be reused because no secret is stored; send the full secret");
+            violations.add("webhook.authorization", NO_STORED_SECRET);
         } else if (!origins(stored.orElseThrow()).containsAll(origins(declared))) {
             violations.add(
                     "webhook.authorization",
@@ -101,7 +99,7 @@ public final class HookSecretResolver {
 
     private static FailoverHook resolve(
             String field, FailoverHook declared, Optional<FailoverHook> stored, Violations violations) {
-        if (declared.authorization().filter(RestartHook.MASKED::equals).isEmpty()) {
+        if (!isMasked(declared.authorization())) {
             return declared;
         }
         Optional<String> secret = stored.flatMap(FailoverHook::authorization);

@@ -43,8 +43,7 @@ final class HookValidator {
         if (hook.when() == FailoverHook.When.BEFORE && hook.timeout().compareTo(fence.dividedBy(2)) > 0) {
             violations.add(
                     prefix + "timeout",
-                    "must be at most half of timing.fence; otherwise the hook"
-                            + " leaves a switchover too little time");
+                    "must be at most half of timing.fence; otherwise the hook leaves a switchover too little time");
         }
     }
 

@@ -32,8 +32,7 @@ final class LimitValidator {
             if (route.priority() != Priority.NORMAL && !limits.limitsClusterConcurrency()) {
                 violations.add(
                         field + "priority",
-                        "has no effect without a cluster-wide limit; set "
-                                + "limits.clusterRequests or limits.adaptive");
+                        "has no effect without a cluster-wide limit; set limits.clusterRequests or limits.adaptive");
             }
             route.rateLimit()
                     .filter(LimitValidator::refillsTooSlowly)

@@ -48,9 +48,7 @@ public final class NodeMapper {
                 .orElse(node);
     }
 
-    /**
-     * Returns whether the address differs, in which case the verdict on {@code before} does not apply to {@code after}.
-     */
+    /** Returns whether the address differs, in which case the node's verdict no longer applies. */
     public static boolean hasAddressChanged(Node before, Node after) {
         return !before.address().equals(after.address());
     }
@@ -60,9 +58,7 @@ public final class NodeMapper {
         return toDeclaration(node, Optional.of(node.cluster()), Optional.empty());
     }
 
-    /**
-     * Returns the declaration of the node within its cluster. Omits the admin state, which operators set separately.
-     */
+    /** Like {@link #toDeclaration(Node)}, for use within the declaration of the node's cluster. */
     public static NodeDeclaration toNestedDeclaration(Node node) {
         return toDeclaration(node, Optional.empty(), Optional.empty());
     }

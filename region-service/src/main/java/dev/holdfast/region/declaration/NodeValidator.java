@@ -27,10 +27,7 @@ public final class NodeValidator {
 
     /** Validates the nodes of a cluster declaration. */
     static void checkAll(
-            ClusterId cluster,
-            List<NodeDeclaration> nodes,
-            ExistingResources existingResources,
-            Violations violations) {
+            ClusterId cluster, List<NodeDeclaration> nodes, ExistingResources existing, Violations violations) {
         Set<NodeId> ids = new HashSet<>();
         Map<Endpoint, String> addresses = new HashMap<>();
         for (int i = 0; i < nodes.size(); i++) {
@@ -49,7 +46,7 @@ public final class NodeValidator {
                     .ifPresent(given -> violations.add(
                             prefix + "cluster",
                             "must match the enclosing cluster, " + cluster + " (got " + given + ")"));
-            node.id().ifPresent(id -> checkOwner(prefix + "id", id, cluster, existingResources, violations));
+            node.id().ifPresent(id -> checkOwner(prefix + "id", id, cluster, existing, violations));
             if (node.address() != null) {
                 String field = prefix + "address";
                 String first = addresses.putIfAbsent(normalize(node.address()), field);
@@ -57,27 +54,18 @@ public final class NodeValidator {
                     violations.add(field, "duplicates " + first);
                 }
             }
-            checkNode(prefix, node, existingResources, violations);
+            checkNode(prefix, node, existing, violations);
         }
     }
 
-    /**
-     * Validates a standalone node declaration against {@code peers}, which can include the stored version of the node.
-     */
+    /** Validates a standalone declaration. {@code peers} can include the stored version of the node. */
     public static void check(
-            NodeId id,
-            NodeDeclaration node,
-            List<Node> peers,
-            ExistingResources existingResources,
-            Violations violations) {
-        node.id()
-                .filter(given -> !given.equals(id))
-                .ifPresent(given ->
-                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
+            NodeId id, NodeDeclaration node, List<Node> peers, ExistingResources existing, Violations violations) {
+        violations.checkId(node.id(), id);
         if (node.cluster().isEmpty()) {
             violations.add("cluster", "is required");
         }
-        node.cluster().ifPresent(cluster -> checkOwner("cluster", id, cluster, existingResources, violations));
+        node.cluster().ifPresent(cluster -> checkOwner("cluster", id, cluster, existing, violations));
         List<Node> others = peers.stream().filter(peer -> !peer.id().equals(id)).toList();
         if (others.size() >= MAX_NODES) {
             violations.add("cluster", "already has the maximum of " + MAX_NODES + " nodes");
@@ -88,26 +76,22 @@ public final class NodeValidator {
                     .findFirst()
                     .ifPresent(peer -> violations.add("address", "is already used by node " + peer.id()));
         }
-        checkNode("", node, existingResources, violations);
+        checkNode("", node, existing, violations);
     }
 
     private static void checkNode(
-            String prefix, NodeDeclaration node, ExistingResources existingResources, Violations violations) {
+            String prefix, NodeDeclaration node, ExistingResources existing, Violations violations) {
         TextValidator.checkLabels(prefix + "labels", node.labels(), violations);
-        checkLocality(prefix, node.region(), node.zone(), existingResources, violations);
+        checkLocality(prefix, node.region(), node.zone(), existing, violations);
         if (node.address() != null && !isWellFormed(node.address())) {
             violations.add(prefix + "address", "must contain a valid IPv6 address between the brackets");
         }
-        node.agent()
-                .filter(agent -> !isWellFormed(agent))
-                .ifPresent(any ->
-                        violations.add(prefix + "agent", "must contain a valid IPv6 address between the brackets"));
+        if (node.agent().isPresent() && !isWellFormed(node.agent().get())) {
+            violations.add(prefix + "agent", "must contain a valid IPv6 address between the brackets");
+        }
     }
 
-    /**
-     * Returns false for a malformed IPv6 literal. Host names are not resolved here; health checks detect those that do
-     * not exist.
-     */
+    /** Returns false for a malformed IPv6 literal. Host names are left to the health checks. */
     private static boolean isWellFormed(Endpoint address) {
         if (!address.urlHost().startsWith("[")) {
             return true;
@@ -124,12 +108,12 @@ public final class NodeValidator {
             String prefix,
             @Nullable RegionId region,
             @Nullable ZoneId zone,
-            ExistingResources existingResources,
+            ExistingResources existing,
             Violations violations) {
         if (region == null) {
             return;
         }
-        List<ZoneId> zones = existingResources.zones().get(region);
+        List<ZoneId> zones = existing.zones().get(region);
         if (zones == null) {
             violations.add(prefix + "region", "region " + region + " is not declared; declare it first");
         } else if (zone != null && !zones.contains(zone)) {
@@ -138,8 +122,8 @@ public final class NodeValidator {
     }
 
     private static void checkOwner(
-            String field, NodeId id, ClusterId cluster, ExistingResources existingResources, Violations violations) {
-        ClusterId owner = existingResources.nodes().get(id);
+            String field, NodeId id, ClusterId cluster, ExistingResources existing, Violations violations) {
+        ClusterId owner = existing.nodes().get(id);
         if (owner != null && !owner.equals(cluster)) {
             violations.addConflict(
                     ProblemCode.NODE_IN_OTHER_CLUSTER,

@@ -13,7 +13,7 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.postgres.ServerParameters;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Redundancy;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +25,7 @@ public final class PostgresValidator {
 
     private PostgresValidator() {}
 
-    /** Validates a cluster declaration. */
-    static void check(
-            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         Optional<PostgresSettings> postgresql = declared.postgresql();
         checkRedundancy(
                 declared.redundancy(),
@@ -38,70 +36,56 @@ public final class PostgresValidator {
         if (postgresql.isEmpty()) {
             return;
         }
-        rejectIf(
+        violations.addIf(
                 !declared.routes().isEmpty(),
                 "routes",
                 "is not supported in a PostgreSQL cluster, whose clients "
-                        + "connect through postgresql.listeners; remove it",
-                violations);
-        rejectIf(
+                        + "connect through postgresql.listeners; remove it");
+        violations.addIf(
                 declared.synchronization().isPresent(),
                 "synchronization",
-                "is not supported in a PostgreSQL cluster, whose nodes are " + "synchronized by replication; remove it",
-                violations);
-        rejectIf(
+                "is not supported in a PostgreSQL cluster, whose nodes are synchronized by replication; remove it");
+        violations.addIf(
                 declared.restart().isPresent(),
                 "restart",
-                "is not supported in a PostgreSQL cluster, whose nodes are" + " restarted by their agents; remove it",
-                violations);
+                "is not supported in a PostgreSQL cluster, whose nodes are restarted by their agents; remove it");
         checkHealthCheck(declared.check(), violations);
         checkPolicy(postgresql.get().failover(), declared.nodes().size(), violations);
         ConsistencyCheckValidator.check(
                 "postgresql.failover.verification.checks",
                 postgresql.get().failover().verification().checks(),
                 violations);
-        checkListeners(id, postgresql.get().listeners(), existingResources, violations);
+        checkListeners(id, postgresql.get().listeners(), existing, violations);
         postgresql.get().parameters().forEach((name, value) -> {
             String field = "postgresql.parameters." + name;
             if (value != null) {
                 ServerParameters.rejectionReason(name, value).ifPresent(reason -> violations.add(field, reason));
-                rejectIf(!VisibleText.isVisible(value), field, VisibleText.MESSAGE, violations);
+                violations.addIf(!VisibleText.isVisible(value), field, VisibleText.MESSAGE);
             }
         });
     }
 
-    /**
-     * Validates a standalone node declaration against {@code cluster}, which can include the stored version of the
-     * node.
-     */
-    public static void check(
-            NodeId id, NodeDeclaration node, ClusterState.ClusterSnapshot cluster, Violations violations) {
+    /** Validates a standalone node declaration. {@code cluster} can include the stored version of the node. */
+    public static void check(NodeId id, NodeDeclaration node, ClusterSnapshot cluster, Violations violations) {
         checkAgent("", node, cluster.cluster().settings().postgresql().isPresent(), violations);
-        node.agent()
-                .flatMap(agent -> cluster.nodes().stream()
-                        .filter(peer -> !peer.id().equals(id)
-                                && peer.failover()
-                                        .agent()
-                                        .map(NodeValidator::normalize)
-                                        .filter(NodeValidator.normalize(agent)::equals)
-                                        .isPresent())
-                        .findFirst())
+        cluster.nodes().stream()
+                .filter(peer -> !peer.id().equals(id)
+                        && isSameEndpoint(node.agent(), peer.failover().agent()))
+                .findFirst()
                 .ifPresent(peer -> violations.add("agent", "is already used by node " + peer.id()));
     }
 
     private static void checkRedundancy(
             Redundancy redundancy, boolean postgresql, boolean webhook, Violations violations) {
-        rejectIf(
+        violations.addIf(
                 postgresql && redundancy != Redundancy.ACTIVE_PASSIVE,
                 "redundancy",
-                "must be ACTIVE_PASSIVE when postgresql is set (got " + redundancy + "); remove it",
-                violations);
-        rejectIf(
+                "must be ACTIVE_PASSIVE when postgresql is set (got " + redundancy + "); remove it");
+        violations.addIf(
                 !postgresql && !webhook && redundancy == Redundancy.ACTIVE_PASSIVE,
                 "redundancy",
                 "ACTIVE_PASSIVE requires postgresql or webhook; add \"postgresql\": {}, "
-                        + "add webhook with fence and promote, or remove this field",
-                violations);
+                        + "add webhook with fence and promote, or remove this field");
     }
 
     private static void checkAgents(List<NodeDeclaration> nodes, boolean postgresql, Violations violations) {
@@ -115,97 +99,74 @@ public final class PostgresValidator {
             checkAgent(prefix, node, postgresql, violations);
             node.agent().ifPresent(agent -> {
                 String first = agents.putIfAbsent(NodeValidator.normalize(agent), prefix + "agent");
-                rejectIf(first != null, prefix + "agent", "duplicates " + first, violations);
+                violations.addIf(first != null, prefix + "agent", "duplicates " + first);
             });
         }
     }
 
     private static void checkAgent(String prefix, NodeDeclaration node, boolean postgresql, Violations violations) {
         String field = prefix + "agent";
-        rejectIf(
+        violations.addIf(
                 postgresql && node.agent().isEmpty(),
                 field,
-                "is required for a PostgreSQL node; set the host:port of its agent",
-                violations);
-        rejectIf(
+                "is required for a PostgreSQL node; set the host:port of its agent");
+        violations.addIf(
                 !postgresql && node.agent().isPresent(),
                 field,
                 "applies only to nodes of a PostgreSQL cluster, and this "
-                        + "cluster does not set \"postgresql\"; remove it",
-                violations);
-        rejectIf(
-                node.address() != null
-                        && node.agent()
-                                .map(NodeValidator::normalize)
-                                .filter(NodeValidator.normalize(node.address())::equals)
-                                .isPresent(),
+                        + "cluster does not set \"postgresql\"; remove it");
+        violations.addIf(
+                isSameEndpoint(node.agent(), Optional.ofNullable(node.address())),
                 field,
-                "must differ from the node address, where PostgreSQL listens; use the port of the agent",
-                violations);
+                "must differ from the node address, where PostgreSQL listens; use the port of the agent");
     }
 
     private static void checkHealthCheck(HealthCheck check, Violations violations) {
-        rejectIf(
+        violations.addIf(
                 check.type() != CheckType.POSTGRESQL
                         && check.type() != CheckType.TCP
                         && check.port().isEmpty(),
                 "check.type",
                 "must be POSTGRESQL or TCP on the PostgreSQL port (got " + check.type()
-                        + "); change it, or set check.port to a service that supports this protocol",
-                violations);
-        rejectIf(
+                        + "); change it, or set check.port to a service that supports this protocol");
+        violations.addIf(
                 check.postgresql().isPresent(),
                 "check.postgresql",
                 "applies only to servers that Holdfast does not manage; in this "
-                        + "cluster the agents report role and lag, so remove it",
-                violations);
+                        + "cluster the agents report role and lag, so remove it");
     }
 
     private static void checkPolicy(FailoverPolicy policy, int nodes, Violations violations) {
-        rejectIf(
-                policy.durability() == Durability.ASYNC
-                        && policy.timing()
-                                        .leaseMargin()
-                                        .compareTo(policy.timing().lease())
-                                >= 0,
+        var timing = policy.timing();
+        violations.addIf(
+                policy.durability() == Durability.ASYNC && timing.leaseMargin().compareTo(timing.lease()) >= 0,
                 "postgresql.failover.timing.leaseMargin",
-                "must be shorter than lease, because it only compensates for clock drift",
-                violations);
-        rejectIf(
+                "must be shorter than lease, because it only compensates for clock drift");
+        violations.addIf(
                 policy.durability() == Durability.FENCE,
                 "postgresql.failover.durability",
-                "FENCE applies only to webhook clusters; use QUORUM or remove this field",
-                violations);
+                "FENCE applies only to webhook clusters; use QUORUM or remove this field");
         int standbys = policy.synchronousStandbys();
-        rejectIf(
+        violations.addIf(
                 policy.durability() == Durability.QUORUM && standbys > nodes - 1,
                 "postgresql.failover.synchronousStandbys",
                 "requires " + (standbys + 1) + " nodes (the primary and " + standbys
-                        + " to acknowledge writes), but the cluster has " + nodes + "; add nodes or lower this value",
-                violations);
+                        + " to acknowledge writes), but the cluster has " + nodes + "; add nodes or lower this value");
     }
 
     private static void checkListeners(
-            ClusterId id,
-            PostgresSettings.Listeners listeners,
-            ExistingResources existingResources,
-            Violations violations) {
-        rejectIf(
+            ClusterId id, PostgresSettings.Listeners listeners, ExistingResources existing, Violations violations) {
+        violations.addIf(
                 listeners.readWrite().isPresent() && listeners.readWrite().equals(listeners.readOnly()),
                 "postgresql.listeners.readOnly",
-                "must differ from the readWrite port",
-                violations);
-        checkPort(id, "postgresql.listeners.readWrite", listeners.readWrite(), existingResources, violations);
-        checkPort(id, "postgresql.listeners.readOnly", listeners.readOnly(), existingResources, violations);
+                "must differ from the readWrite port");
+        checkPort(id, "postgresql.listeners.readWrite", listeners.readWrite(), existing, violations);
+        checkPort(id, "postgresql.listeners.readOnly", listeners.readOnly(), existing, violations);
     }
 
     private static void checkPort(
-            ClusterId id,
-            String field,
-            Optional<Integer> port,
-            ExistingResources existingResources,
-            Violations violations) {
-        port.map(existingResources.listeners()::get)
+            ClusterId id, String field, Optional<Integer> port, ExistingResources existing, Violations violations) {
+        port.map(existing.listeners()::get)
                 .filter(owner -> !owner.equals(id))
                 .ifPresent(owner -> violations.addConflict(
                         ProblemCode.LISTENER_TAKEN,
@@ -213,9 +174,7 @@ public final class PostgresValidator {
                         "port " + port.get() + " is already used by cluster " + owner + "; choose another port"));
     }
 
-    private static void rejectIf(boolean violated, String field, String message, Violations violations) {
-        if (violated) {
-            violations.add(field, message);
-        }
+    private static boolean isSameEndpoint(Optional<Endpoint> one, Optional<Endpoint> other) {
+        return one.isPresent() && one.map(NodeValidator::normalize).equals(other.map(NodeValidator::normalize));
     }
 }

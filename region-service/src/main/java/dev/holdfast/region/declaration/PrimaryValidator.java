@@ -5,8 +5,7 @@ import dev.holdfast.api.NodeDeclaration;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.policy.PostgresSettings;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
@@ -25,8 +24,7 @@ public final class PrimaryValidator {
     private PrimaryValidator() {}
 
     /** Validates a new declaration of an existing cluster. */
-    public static void check(
-            ClusterState.ClusterSnapshot existing, ClusterDeclaration declared, Violations violations) {
+    public static void check(ClusterSnapshot existing, ClusterDeclaration declared, Violations violations) {
         ClusterSettings settings = existing.cluster().settings();
         checkKind(
                 "postgresql",
@@ -81,42 +79,38 @@ public final class PrimaryValidator {
     }
 
     /** Validates the declaration of one node of the cluster. The node can be new. */
-    public static void check(
-            ClusterState.ClusterSnapshot cluster, NodeId id, NodeDeclaration declared, Violations violations) {
+    public static void check(ClusterSnapshot cluster, NodeId id, NodeDeclaration declared, Violations violations) {
         cluster.nodes().stream()
                 .filter(node -> node.id().equals(id) && cluster.roleOf(id) == NodeRole.PRIMARY)
                 .forEach(node -> check(node, declared, "", violations));
     }
 
     /** Validates the admin state that an operator requests for one node of the cluster. */
-    public static void check(
-            ClusterState.ClusterSnapshot cluster, Node node, AdminState desired, Violations violations) {
+    public static void check(ClusterSnapshot cluster, Node node, AdminState desired, Violations violations) {
         if (cluster.roleOf(node.id()) == NodeRole.PRIMARY) {
             checkAdminState(node, desired, "", violations);
         }
     }
 
     /** Throws a {@code ProblemException} if the node cannot be deleted. */
-    public static void requireDeletable(ClusterState.ClusterSnapshot cluster, Node node) {
+    public static void requireDeletable(ClusterSnapshot cluster, Node node) {
         if (cluster.roleOf(node.id()) == NodeRole.PRIMARY) {
             throw new ProblemException(
                     ProblemCode.NODE_IS_PRIMARY,
                     "Node " + node.id() + " is the primary of cluster "
                             + cluster.cluster().id() + SWITCHOVER_HINT + ", or delete the entire cluster.");
         }
-        Optional<PostgresSettings> postgresql = cluster.cluster().settings().postgresql();
+        Optional<Integer> required = cluster.cluster()
+                .settings()
+                .postgresql()
+                .map(settings -> settings.failover().synchronousStandbys());
         int standbysLeft = cluster.nodes().size() - 2;
-        if (postgresql
-                .filter(settings -> standbysLeft < settings.failover().synchronousStandbys())
-                .isPresent()) {
+        if (required.isPresent() && standbysLeft < required.get()) {
             throw new ProblemException(
                     ProblemCode.CLUSTER_NOT_READY,
                     ("Deleting node %s would leave cluster %s with too few nodes for %d synchronous "
                                     + "standbys; add a node or lower postgresql.failover.synchronousStandbys first.")
-                            .formatted(
-                                    node.id(),
-                                    cluster.cluster().id(),
-                                    postgresql.get().failover().synchronousStandbys()));
+                            .formatted(node.id(), cluster.cluster().id(), required.get()));
         }
     }
 

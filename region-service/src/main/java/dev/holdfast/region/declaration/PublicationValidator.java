@@ -22,22 +22,20 @@ public final class PublicationValidator {
 
     private PublicationValidator() {}
 
-    /** Validates a cluster declaration. */
-    static void check(
-            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         if (declared.publish().isEmpty()) {
             return;
         }
         Publication publish = declared.publish().get();
         boolean hasPrimary = declared.redundancy() == Redundancy.ACTIVE_PASSIVE;
-        rejectIf(
+        violations.addIf(
                 !hasPrimary && publish.kubernetes().isPresent(),
                 "publish.kubernetes",
-                "applies only to clusters with a primary, but this cluster is " + declared.redundancy() + "; remove it",
-                violations);
+                "applies only to clusters with a primary, but this cluster is " + declared.redundancy()
+                        + "; remove it");
         publish.dns().ifPresent(dns -> checkKind(dns, hasPrimary, violations));
-        publish.dns().ifPresent(dns -> check(id, dns, existingResources, violations));
-        publish.kubernetes().ifPresent(kubernetes -> check(id, kubernetes, existingResources, violations));
+        publish.dns().ifPresent(dns -> check(id, dns, existing, violations));
+        publish.kubernetes().ifPresent(kubernetes -> check(id, kubernetes, existing, violations));
         List<NodeDeclaration> nodes = declared.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i) != null) {
@@ -53,78 +51,68 @@ public final class PublicationValidator {
         }
     }
 
-    private static void check(
-            ClusterId id, Publication.Dns dns, ExistingResources existingResources, Violations violations) {
+    private static void check(ClusterId id, Publication.Dns dns, ExistingResources existing, Violations violations) {
         String field = "publish.dns";
-        rejectIf(
+        violations.addIf(
                 !dns.ttl().equals(Duration.ofSeconds(dns.ttl().toSeconds())),
                 field + ".ttl",
-                "must be a whole number of seconds",
-                violations);
+                "must be a whole number of seconds");
         dns.primary().ifPresent(name -> checkName(field + ".primary", dns.zone(), name, violations));
         dns.standbys().ifPresent(name -> checkName(field + ".standbys", dns.zone(), name, violations));
         dns.nodes().ifPresent(name -> checkName(field + ".nodes", dns.zone(), name, violations));
         ExistingResources.publishedNames(dns)
-                .forEach(name -> checkNameAvailable(field, id, name, existingResources, violations));
+                .forEach(name -> checkNameAvailable(field, id, name, existing, violations));
     }
 
     private static void checkKind(Publication.Dns dns, boolean hasPrimary, Violations violations) {
         String field = "publish.dns";
         if (hasPrimary) {
             checkNames(field, dns.primary(), dns.standbys(), violations);
-            rejectIf(
+            violations.addIf(
                     dns.nodes().isPresent(),
                     field + ".nodes",
-                    "applies only to clusters without a primary; set primary, standbys or both instead",
-                    violations);
+                    "applies only to clusters without a primary; set primary, standbys or both instead");
         } else {
-            rejectIf(
+            violations.addIf(
                     dns.nodes().isEmpty()
                             || dns.primary().isPresent()
                             || dns.standbys().isPresent(),
                     field,
-                    "must set nodes, and neither primary nor standbys, in a cluster without a primary",
-                    violations);
+                    "must set nodes, and neither primary nor standbys, in a cluster without a primary");
         }
     }
 
     private static void check(
-            ClusterId id,
-            Publication.Kubernetes kubernetes,
-            ExistingResources existingResources,
-            Violations violations) {
+            ClusterId id, Publication.Kubernetes kubernetes, ExistingResources existing, Violations violations) {
         String field = "publish.kubernetes";
         checkNames(field, kubernetes.primary(), kubernetes.standbys(), violations);
         ExistingResources.publishedNames(kubernetes)
-                .forEach(name -> checkNameAvailable(field, id, name, existingResources, violations));
+                .forEach(name -> checkNameAvailable(field, id, name, existing, violations));
     }
 
     private static void checkNames(String field, Optional<?> primary, Optional<?> standbys, Violations violations) {
-        rejectIf(primary.isEmpty() && standbys.isEmpty(), field, "must set primary, standbys or both", violations);
-        rejectIf(
+        violations.addIf(primary.isEmpty() && standbys.isEmpty(), field, "must set primary, standbys or both");
+        violations.addIf(
                 primary.isPresent() && primary.equals(standbys),
                 field + ".standbys",
-                "must differ from the name in primary",
-                violations);
+                "must differ from the name in primary");
     }
 
     private static void checkName(String field, DnsName zone, DnsName name, Violations violations) {
         // Field-level validation reports a missing zone; without one there is nothing to compare.
-        rejectIf(
+        violations.addIf(
                 zone != null && !name.isSubdomainOf(zone),
                 field,
-                "must be a subdomain of the zone " + zone + " (got " + name + ")",
-                violations);
-        rejectIf(
+                "must be a subdomain of the zone " + zone + " (got " + name + ")");
+        violations.addIf(
                 ("." + name).contains(RESERVED_LABEL),
                 field,
-                "must not contain the label _holdfast, which is reserved for ownership records",
-                violations);
+                "must not contain the label _holdfast, which is reserved for ownership records");
     }
 
     private static void checkNameAvailable(
-            String field, ClusterId id, String name, ExistingResources existingResources, Violations violations) {
-        ClusterId owner = existingResources.published().get(name);
+            String field, ClusterId id, String name, ExistingResources existing, Violations violations) {
+        ClusterId owner = existing.published().get(name);
         if (owner != null && !owner.equals(id)) {
             violations.addConflict(
                     ProblemCode.PUBLISHED_NAME_TAKEN,
@@ -134,16 +122,9 @@ public final class PublicationValidator {
     }
 
     private static void checkAddress(String field, Endpoint address, Violations violations) {
-        rejectIf(
+        violations.addIf(
                 address != null && IpAddress.of(address).isEmpty(),
                 field,
-                "must be an IP address and port, because the cluster " + "publishes its endpoints (see publish)",
-                violations);
-    }
-
-    private static void rejectIf(boolean violated, String field, String message, Violations violations) {
-        if (violated) {
-            violations.add(field, message);
-        }
+                "must be an IP address and port, because the cluster publishes its endpoints (see publish)");
     }
 }

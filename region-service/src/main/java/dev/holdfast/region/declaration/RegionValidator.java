@@ -20,18 +20,10 @@ public final class RegionValidator {
 
     private RegionValidator() {}
 
-    /**
-     * Validates a region declaration.
-     *
-     * @param nodes the nodes currently in the region
-     * @param hosts the hosts currently in the region
-     */
+    /** Validates a declaration against the nodes and hosts that are currently in the region. */
     public static void check(
             RegionId id, RegionDeclaration declared, List<Node> nodes, List<Host> hosts, Violations violations) {
-        declared.id()
-                .filter(given -> !given.equals(id))
-                .ifPresent(given ->
-                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
+        violations.checkId(declared.id(), id);
         declared.displayName().ifPresent(name -> {
             TextValidator.check("displayName", name, violations);
             if (name.isBlank()) {

@@ -3,7 +3,7 @@ package dev.holdfast.region.declaration;
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.SpareSettings;
 import java.util.List;
@@ -14,8 +14,7 @@ public final class SpareValidator {
 
     private SpareValidator() {}
 
-    /** Validates a cluster declaration. */
-    static void check(ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+    static void check(ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         boolean hasSpares = declared.redundancy() == Redundancy.N_PLUS_ONE;
         List<NodeDeclaration> nodes = declared.nodes();
         for (int i = 0; i < nodes.size(); i++) {
@@ -30,7 +29,7 @@ public final class SpareValidator {
             }
             return;
         }
-        long regular = existingResources.dynamicNodes().size()
+        long regular = existing.dynamicNodes().size()
                 + nodes.stream()
                         .filter(Objects::nonNull)
                         .filter(node -> !node.spare())
@@ -44,12 +43,8 @@ public final class SpareValidator {
                                 + "); otherwise a spare would always be active"));
     }
 
-    /**
-     * Validates a standalone node declaration against {@code cluster}, which can include the stored version of the
-     * node.
-     */
-    public static void check(
-            NodeId id, NodeDeclaration node, ClusterState.ClusterSnapshot cluster, Violations violations) {
+    /** Validates a standalone node declaration. {@code cluster} can include the stored version of the node. */
+    public static void check(NodeId id, NodeDeclaration node, ClusterSnapshot cluster, Violations violations) {
         boolean hasSpares = cluster.cluster().settings().redundancy() == Redundancy.N_PLUS_ONE;
         check("", node, hasSpares, violations);
         long others = cluster.nodes().stream()

@@ -19,8 +19,7 @@ final class TrafficValidator {
 
     private TrafficValidator() {}
 
-    static void check(
-            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         if (declared.postgresql().isPresent()) {
             declared.cache().ifPresent(cache -> violations.add("cache", ONLY_HTTP));
             declared.mirror().ifPresent(mirror -> violations.add("mirror", ONLY_HTTP));
@@ -33,7 +32,7 @@ final class TrafficValidator {
         declared.tls().ifPresent(tls -> checkTls(declared.protocol(), tls, violations));
         declared.mirror()
                 .flatMap(mirror -> Optional.ofNullable(mirror.cluster()))
-                .ifPresent(mirror -> checkMirror(id, mirror, existingResources, violations));
+                .ifPresent(mirror -> checkMirror(id, mirror, existing, violations));
     }
 
     private static void checkTls(NodeProtocol protocol, NodeTls tls, Violations violations) {
@@ -55,11 +54,10 @@ final class TrafficValidator {
         }
     }
 
-    private static void checkMirror(
-            ClusterId id, ClusterId mirror, ExistingResources existingResources, Violations violations) {
+    private static void checkMirror(ClusterId id, ClusterId mirror, ExistingResources existing, Violations violations) {
         if (mirror.equals(id)) {
             violations.add("mirror.cluster", "must not reference the cluster itself");
-        } else if (!existingResources.httpClusters().contains(mirror)) {
+        } else if (!existing.httpClusters().contains(mirror)) {
             violations.add(
                     "mirror.cluster",
                     "cluster " + mirror + " is not declared or does not serve HTTP; declare an HTTP cluster first");

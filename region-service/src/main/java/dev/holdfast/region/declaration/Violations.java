@@ -3,10 +3,12 @@ package dev.holdfast.region.declaration;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects all validation errors of one document, so that they are reported in a single response. */
@@ -23,6 +25,25 @@ public final class Violations {
         invalid.add(new FieldError(field, message));
     }
 
+    void addIf(boolean violated, String field, String message) {
+        if (violated) {
+            add(field, message);
+        }
+    }
+
+    /** Records an error if the document contains an ID other than that in the request path. */
+    public <T> void checkId(Optional<T> declared, T id) {
+        if (declared.isPresent() && !declared.get().equals(id)) {
+            add("id", "must match the ID in the request path, " + id + " (got " + declared.get() + ")");
+        }
+    }
+
+    void checkAtMost(String field, Duration value, String boundName, Duration bound) {
+        if (value.compareTo(bound) > 0) {
+            add(field, "must not be longer than " + boundName + " (got " + value + ", limit " + bound + ")");
+        }
+    }
+
     /** Records a field that is valid by itself but conflicts with an existing resource. */
     public void addConflict(ProblemCode code, String field, String message) {
         conflicts.computeIfAbsent(code, any -> new ArrayList<>()).add(new FieldError(field, message));
@@ -34,10 +55,7 @@ public final class Violations {
                 .toList();
     }
 
-    /**
-     * Throws a {@code ProblemException} that lists the errors, if there are any. Invalid fields take precedence over
-     * conflicts.
-     */
+    /** Throws a {@code ProblemException} that lists any errors. Invalid fields take precedence over conflicts. */
     public void throwIfAny() {
         List<FieldError> all = all();
         if (all.isEmpty()) {

@@ -15,22 +15,14 @@ final class WebhookValidator {
 
     private WebhookValidator() {}
 
-    static void check(ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
-        declared.webhook().ifPresent(settings -> check(declared, settings, existingResources, violations));
-    }
-
-    private static void check(
-            ClusterDeclaration declared,
-            WebhookSettings settings,
-            ExistingResources existingResources,
-            Violations violations) {
-        rejectIf(
+    static void check(
+            ClusterDeclaration declared, WebhookSettings settings, ExistingResources existing, Violations violations) {
+        violations.addIf(
                 declared.postgresql().isPresent(),
                 "webhook",
-                "cannot be combined with postgresql, whose agents perform fencing and promotion",
-                violations);
+                "cannot be combined with postgresql, whose agents perform fencing and promotion");
         switch (declared.redundancy()) {
-            case ACTIVE_PASSIVE -> checkWithPrimary(declared, settings, existingResources, violations);
+            case ACTIVE_PASSIVE -> checkWithPrimary(declared, settings, existing, violations);
             case N_PLUS_ONE -> checkWithSpares(settings, violations);
             case ACTIVE_ACTIVE ->
                 violations.add(
@@ -45,62 +37,52 @@ final class WebhookValidator {
         boolean hasFence = settings.fence().isPresent();
         Duration limit =
                 hasFence ? settings.timing().fence() : settings.timing().promote();
-        rejectIf(
+        violations.addIf(
                 settings.timeout().compareTo(limit.dividedBy(2)) > 0,
                 "webhook.timeout",
                 "must be at most half of webhook.timing." + (hasFence ? "fence" : "promote")
-                        + ", so that a failed call can be retried",
-                violations);
+                        + ", so that a failed call can be retried");
     }
 
     private static void checkWithPrimary(
-            ClusterDeclaration declared,
-            WebhookSettings settings,
-            ExistingResources existingResources,
-            Violations violations) {
-        rejectIf(
+            ClusterDeclaration declared, WebhookSettings settings, ExistingResources existing, Violations violations) {
+        violations.addIf(
                 settings.fence().isEmpty(),
                 "webhook.fence",
                 "is required, because two nodes could be active without "
-                        + "fencing; only a cluster with spares can omit it",
-                violations);
-        rejectIf(
+                        + "fencing; only a cluster with spares can omit it");
+        violations.addIf(
                 declared.synchronization().isPresent(),
                 "synchronization",
                 "is not supported in an active-passive cluster, whose nodes are"
-                        + " synchronized by webhook.rejoin; remove it",
-                violations);
-        rejectIf(
+                        + " synchronized by webhook.rejoin; remove it");
+        violations.addIf(
                 declared.restart().isPresent(),
                 "restart",
                 "is not supported in an active-passive cluster, because this "
-                        + "version does not restart its nodes; remove it",
-                violations);
+                        + "version does not restart its nodes; remove it");
         settings.primary()
-                .filter(primary -> !isListed(primary, declared)
-                        && !existingResources.dynamicNodes().contains(primary))
+                .filter(primary ->
+                        !isListed(primary, declared) && !existing.dynamicNodes().contains(primary))
                 .ifPresent(primary -> violations.add(
                         "webhook.primary", "must be the ID of a node in this cluster (got " + primary + ")"));
     }
 
     private static void checkWithSpares(WebhookSettings settings, Violations violations) {
-        rejectIf(
+        violations.addIf(
                 settings.fence().isPresent() && settings.rejoin().isEmpty(),
                 "webhook.rejoin",
-                "is required when webhook.fence is set; otherwise a fenced node would never serve again",
-                violations);
-        rejectIf(
+                "is required when webhook.fence is set; otherwise a fenced node would never serve again");
+        violations.addIf(
                 settings.primary().isPresent(),
                 "webhook.primary",
                 "applies only to active-passive clusters; in this cluster all"
-                        + " non-spare nodes are active, so remove it",
-                violations);
-        rejectIf(
+                        + " non-spare nodes are active, so remove it");
+        violations.addIf(
                 !settings.flapping().equals(FailoverPolicy.Flapping.DEFAULT),
                 "webhook.flapping",
                 "applies only to active-passive clusters; in this cluster "
-                        + "spares.stabilization prevents flapping, so remove it",
-                violations);
+                        + "spares.stabilization prevents flapping, so remove it");
     }
 
     private static boolean isListed(NodeId node, ClusterDeclaration declared) {
@@ -108,11 +90,5 @@ final class WebhookValidator {
                 .filter(Objects::nonNull)
                 .map(NodeDeclaration::id)
                 .anyMatch(id -> id.filter(node::equals).isPresent());
-    }
-
-    private static void rejectIf(boolean violated, String field, String message, Violations violations) {
-        if (violated) {
-            violations.add(field, message);
-        }
     }
 }

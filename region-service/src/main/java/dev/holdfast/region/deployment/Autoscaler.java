@@ -11,12 +11,14 @@ import dev.holdfast.model.traffic.RegionPreference;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.deployment.WorkloadInventory.Workload;
 import dev.holdfast.region.deployment.decision.ObservedPods;
 import dev.holdfast.region.deployment.decision.ScalingDecider;
 import dev.holdfast.region.deployment.decision.ScalingInputs;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSettings.RegionSettings;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.Scale;
 import dev.holdfast.region.deployment.model.Scaling;
@@ -91,9 +93,7 @@ final class Autoscaler {
                             .sum();
         }
 
-        /**
-         * Returns the factor by which the load will grow, assuming that each region is sized for its current traffic.
-         */
+        /** Returns the factor by which the load will grow if each region is sized for its current traffic. */
         double growthFactor(Application application, Optional<RegionPreference> order, RegionId region) {
             int moving = draining.keySet().stream()
                     .mapToInt(application.settings()::nodeCountIn)
@@ -145,23 +145,15 @@ final class Autoscaler {
         }
     }
 
-    /**
-     * Creates the autoscaler.
-     *
-     * @param cpu returns the mean usage of the given instances as a percentage of one CPU, if known
-     */
+    /** @param cpu returns the mean usage of the given instances as a percentage of one CPU, if known */
     Autoscaler(Supplier<TrafficRates> traffic, Function<Collection<NodeId>, OptionalDouble> cpu) {
         this.traffic = traffic;
         this.cpu = cpu;
     }
 
-    /**
-     * Stores every instance count that must change. Propagates store exceptions.
-     *
-     * @param pods the observed Kubernetes state of the application, by region and release
-     */
+    /** Stores every instance count that must change. {@code pods} is the observed state by region and release. */
     void scale(
-            WorkloadInventory.Workload workload,
+            Workload workload,
             TrafficShifts shifts,
             Map<RegionId, Map<Long, ObservedPods>> pods,
             ReconcileContext context) {
@@ -172,21 +164,19 @@ final class Autoscaler {
         Application application =
                 workload.snapshot().deployedApplication().orElseThrow().application();
         Map<RegionId, Integer> kubernetesCounts = kubernetesReplicaCounts(workload.snapshot(), pods);
-        application
-                .settings()
-                .regions()
-                .forEach((region, regional) -> regional.scaling()
-                        .flatMap(_ -> computeScale(context.now(), workload, region, shifts, kubernetesCounts))
-                        .ifPresent(next -> context.changeStore(change -> record(change, next))));
+        application.settings().regions().forEach((region, regional) -> {
+            if (regional.scaling().isPresent()) {
+                computeScale(context.now(), workload, region, shifts, kubernetesCounts)
+                        .ifPresent(next -> context.changeStore(change -> record(change, next)));
+            }
+        });
     }
 
     /** Dates the count on the transaction's clock, because it is compared with the start of evacuations. */
     private static Scale record(StateChange change, Scale next) {
-        change.record(JournalEntry.of(
-                        EventType.INSTANCES_CHANGED,
-                        ACTOR,
-                        "Scaled application %s to %d instances in region %s: %s"
-                                .formatted(next.application(), next.nodes(), next.region(), next.reason()))
+        String message = "Scaled application %s to %d instances in region %s: %s"
+                .formatted(next.application(), next.nodes(), next.region(), next.reason());
+        change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, ACTOR, message)
                 .about(next.application())
                 .with(Map.of("region", next.region().value(), "nodes", next.nodes())));
         return change.put(
@@ -221,7 +211,7 @@ final class Autoscaler {
             Optional<Scale> before,
             double growth,
             TrafficShifts shifts) {
-        ApplicationSettings.RegionSettings regional =
+        RegionSettings regional =
                 Objects.requireNonNull(application.settings().regions().get(region));
 
         boolean shouldPrescale = growth > 1
@@ -230,29 +220,26 @@ final class Autoscaler {
                 .orElseThrow()
                 .clamp(shouldPrescale ? (int) Math.ceil(kubernetesCount * growth) : kubernetesCount);
         int next = shifts.movesTraffic() ? Math.max(desired, regional.nodes()) : desired;
-        return next == regional.nodes() && !shouldPrescale
-                ? Optional.empty()
-                : Optional.of(new Scale(
-                        application.cluster(),
-                        region,
-                        next,
-                        now,
-                        shouldPrescale
-                                ? "preparing for traffic from an evacuated region"
-                                : "the Kubernetes autoscaler changed the replica count",
-                        before.map(Scale::version).orElse(Revision.NONE)));
+        if (next == regional.nodes() && !shouldPrescale) {
+            return Optional.empty();
+        }
+        String reason = shouldPrescale
+                ? "preparing for traffic from an evacuated region"
+                : "the Kubernetes autoscaler changed the replica count";
+        Revision version = before.map(Scale::version).orElse(Revision.NONE);
+        return Optional.of(new Scale(application.cluster(), region, next, now, reason, version));
     }
 
     private Optional<Scale> computeScale(
             Instant now,
-            WorkloadInventory.Workload workload,
+            Workload workload,
             RegionId region,
             TrafficShifts shifts,
             Map<RegionId, Integer> kubernetesCounts) {
         WorkloadSnapshot snapshot = workload.snapshot();
         ClusterId id = snapshot.cluster();
         Application application = snapshot.deployedApplication().orElseThrow().application();
-        ApplicationSettings.RegionSettings regional =
+        RegionSettings regional =
                 Objects.requireNonNull(application.settings().regions().get(region));
         Scaling scaling = regional.scaling().orElseThrow();
         Optional<Scale> scale = workload.scales().stream()

@@ -85,17 +85,20 @@ class DeploymentConfiguration {
             KubernetesDeployer kubernetes,
             NodeTrafficPoller gateways,
             RegionTrafficPoller traffic,
-            WriteExecutor writeExecutor,
+            WriteExecutor writes,
             DeploymentSettings settings) {
         SecureRandom random = new SecureRandom();
         WorkloadReconciler reconciler = new WorkloadReconciler(
                 runtime,
-                new WorkloadReconciler.Dependencies(hosts, kubernetes, gateways, traffic::trafficRates),
+                hosts,
+                kubernetes,
+                gateways,
+                traffic::trafficRates,
                 () -> randomSuffix(random),
                 settings.interval());
         replica.onChange(_ -> reconciler.onStoreChanged());
         // Do not wait for the state replica after a local write, because the client might be waiting for a rollback.
-        writeExecutor.onWrite(reconciler::onStoreChanged);
+        writes.onWrite(reconciler::onStoreChanged);
         return reconciler.controller();
     }
 

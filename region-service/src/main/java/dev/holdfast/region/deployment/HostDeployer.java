@@ -45,12 +45,7 @@ final class HostDeployer {
         this.lostAfter = lostAfter;
     }
 
-    /**
-     * The desired state of a host.
-     *
-     * @param run instances that must run
-     * @param stop instances that must stop
-     */
+    /** The instances that a host must run and stop. */
     record DesiredInstances(Host host, Map<NodeId, InstanceSpec> run, Set<NodeId> stop) {
 
         DesiredInstances {
@@ -91,11 +86,9 @@ final class HostDeployer {
     }
 
     /** Starts reconciling each listed host that has no request in flight, and discards the state of all other hosts. */
-    void submit(Collection<DesiredInstances> desiredInstances) {
-        hosts.keySet()
-                .retainAll(
-                        desiredInstances.stream().map(each -> each.host().id()).collect(Collectors.toSet()));
-        for (DesiredInstances each : desiredInstances) {
+    void submit(Collection<DesiredInstances> desired) {
+        hosts.keySet().retainAll(desired.stream().map(each -> each.host().id()).collect(Collectors.toSet()));
+        for (DesiredInstances each : desired) {
             HostState host = hosts.computeIfAbsent(each.host().id(), id -> new HostState(nanoClock.getAsLong()));
             if (!host.inFlight) {
                 host.inFlight = true;
@@ -104,42 +97,40 @@ final class HostDeployer {
         }
     }
 
-    private void submit(DesiredInstances desiredInstances, HostState host) {
+    private void submit(DesiredInstances desired, HostState host) {
         try {
             host.stopped = CallHeaders.with(
-                    Map.of(HostApi.HOST_HEADER, desiredInstances.host().id().value()),
+                    Map.of(HostApi.HOST_HEADER, desired.host().id().value()),
                     () -> reconcileHost(
-                            desiredInstances,
-                            host,
-                            agents.apply(desiredInstances.host().agent())));
+                            desired, host, agents.apply(desired.host().agent())));
             host.lastResponseNanos = nanoClock.getAsLong();
-            logOnChange(desiredInstances.host(), host, "");
+            logOnChange(desired.host(), host, "");
         } catch (RestClientException e) {
-            logOnChange(desiredInstances.host(), host, CallFailures.describe(e));
+            logOnChange(desired.host(), host, CallFailures.describe(e));
         } finally {
             host.inFlight = false;
         }
     }
 
     /** Returns the instances that have stopped. */
-    private Set<NodeId> reconcileHost(DesiredInstances desiredInstances, HostState host, HostApi agent) {
+    private Set<NodeId> reconcileHost(DesiredInstances desired, HostState host, HostApi agent) {
         Map<NodeId, InstanceReport> reports = new HashMap<>();
         agent.instances().forEach(report -> reports.put(report.id(), report));
         host.cpu = cpuUsage(reports.values(), host.cpu);
         Set<NodeId> stopped = new HashSet<>();
-        desiredInstances.run().forEach((id, command) -> {
+        desired.run().forEach((id, command) -> {
             InstanceReport report = reports.get(id);
             if (report == null) {
-                trySend(desiredInstances.host(), id, () -> agent.run(id, command));
+                trySend(desired.host(), id, () -> agent.run(id, command));
             } else if (report.state() == InstanceReport.State.TERMINATED) {
                 stopped.add(id);
             }
         });
-        for (NodeId id : desiredInstances.stop()) {
+        for (NodeId id : desired.stop()) {
             // Also stop instances that the host does not know, so that a delayed start command has no effect.
             InstanceReport report = reports.get(id);
             if (report == null || report.state() != InstanceReport.State.TERMINATED) {
-                report = trySend(desiredInstances.host(), id, () -> agent.terminate(id));
+                report = trySend(desired.host(), id, () -> agent.terminate(id));
             }
             if (report != null && report.state() == InstanceReport.State.TERMINATED) {
                 stopped.add(id);

@@ -6,7 +6,6 @@ import dev.holdfast.client.CallFailures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,19 +37,13 @@ final class NodeTrafficPoller {
 
     private record PollKey(String gateway, ClusterId cluster) {}
 
-    /**
-     * The result of one poll.
-     *
-     * @param nodes empty if the gateway did not respond
-     */
+    /** The result of one poll; {@code nodes} is empty if the gateway did not respond. */
     private record PollResult(Map<NodeId, NodeTrafficView> nodes, boolean succeeded) {
 
         static final PollResult NONE = new PollResult(Map.of(), false);
     }
 
-    /**
-     * Polls for these clusters, except where a request is in flight, and discards the results for all other clusters.
-     */
+    /** Polls for these clusters unless a request is in flight, and discards the results for all others. */
     void poll(Collection<ClusterId> clusters) {
         Map<String, GatewayTrafficApi> current = gateways.get();
         results.keySet().removeIf(key -> !clusters.contains(key.cluster()) || !current.containsKey(key.gateway()));
@@ -66,12 +59,9 @@ final class NodeTrafficPoller {
 
     private void poll(PollKey key, GatewayTrafficApi gateway) {
         try {
-            results.put(
-                    key,
-                    new PollResult(
-                            gateway.nodes(key.cluster()).stream()
-                                    .collect(Collectors.toUnmodifiableMap(NodeTrafficView::node, Function.identity())),
-                            true));
+            Map<NodeId, NodeTrafficView> nodes = gateway.nodes(key.cluster()).stream()
+                    .collect(Collectors.toUnmodifiableMap(NodeTrafficView::node, Function.identity()));
+            results.put(key, new PollResult(nodes, true));
         } catch (RestClientException e) {
             log.debug("failed to poll node traffic from gateway {}: {}", key.gateway(), CallFailures.describe(e));
             results.put(key, PollResult.NONE);
@@ -85,14 +75,13 @@ final class NodeTrafficPoller {
         List<PollResult> all = gateways.get().keySet().stream()
                 .map(gateway -> resultFor(gateway, cluster))
                 .toList();
-        Set<NodeId> drainedNodes = new HashSet<>();
-        if (!all.isEmpty() && all.stream().allMatch(PollResult::succeeded)) {
-            nodes.stream()
-                    .filter(node -> all.stream()
-                            .allMatch(result -> isDrained(result.nodes().get(node))))
-                    .forEach(drainedNodes::add);
+        if (all.isEmpty() || !all.stream().allMatch(PollResult::succeeded)) {
+            return Set.of();
         }
-        return drainedNodes;
+        return nodes.stream()
+                .filter(node ->
+                        all.stream().allMatch(result -> isDrained(result.nodes().get(node))))
+                .collect(Collectors.toSet());
     }
 
     private static boolean isDrained(@Nullable NodeTrafficView node) {

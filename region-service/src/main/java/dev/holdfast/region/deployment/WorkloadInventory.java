@@ -5,7 +5,10 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.deployment.Autoscaler.TrafficShifts;
+import dev.holdfast.region.deployment.HostDeployer.DesiredInstances;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
+import dev.holdfast.region.deployment.decision.WorkloadSnapshot.DeployedApplication;
 import dev.holdfast.region.deployment.kubernetes.DesiredPods;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSettings;
@@ -43,8 +46,8 @@ record WorkloadInventory(
         Revision revision,
         Map<ClusterId, Workload> workloads,
         Map<ClusterId, RuntimeException> failures,
-        Autoscaler.TrafficShifts shifts,
-        List<HostDeployer.DesiredInstances> hosts,
+        TrafficShifts shifts,
+        List<DesiredInstances> hosts,
         List<DesiredPods> pods) {
 
     private static final int MILLICORES_PER_CPU = 1000;
@@ -115,7 +118,7 @@ record WorkloadInventory(
                 failures.put(id, e);
             }
         }
-        Autoscaler.TrafficShifts shifts = Autoscaler.TrafficShifts.of(view);
+        TrafficShifts shifts = TrafficShifts.of(view);
         List<WorkloadSnapshot> snapshots =
                 workloads.values().stream().map(Workload::snapshot).toList();
         return new WorkloadInventory(
@@ -133,38 +136,33 @@ record WorkloadInventory(
                         .map(pods -> new DesiredPods(
                                 pods,
                                 snapshot.deployedApplication()
-                                        .flatMap(deployedApplication ->
-                                                podSpec(deployedApplication, snapshot, pods, movesTraffic)))))
+                                        .flatMap(deployed -> podSpec(deployed, snapshot, pods, movesTraffic)))))
                 .toList();
     }
 
     private static Optional<DesiredPods.Spec> podSpec(
-            WorkloadSnapshot.DeployedApplication deployedApplication,
-            WorkloadSnapshot snapshot,
-            PodSet pods,
-            boolean movesTraffic) {
-        return Optional.ofNullable(deployedApplication.releases().get(pods.release()))
+            DeployedApplication deployed, WorkloadSnapshot snapshot, PodSet pods, boolean movesTraffic) {
+        return Optional.ofNullable(deployed.releases().get(pods.release()))
                 .flatMap(release -> snapshot.clusterSnapshot()
-                        .map(clusterSnapshot -> new DesiredPods.Spec(
+                        .map(cluster -> new DesiredPods.Spec(
                                 release,
-                                deployedApplication.application().settings(),
-                                clusterSnapshot.cluster().settings(),
-                                autoscalerMinReplicas(deployedApplication, pods, movesTraffic))));
+                                deployed.application().settings(),
+                                cluster.cluster().settings(),
+                                autoscalerMinReplicas(deployed, pods, movesTraffic))));
     }
 
     /** During an evacuation or failback, each region retains the instances that were added for it. */
     private static Optional<Integer> autoscalerMinReplicas(
-            WorkloadSnapshot.DeployedApplication deployedApplication, PodSet pods, boolean movesTraffic) {
-        return Optional.ofNullable(
-                        deployedApplication.application().settings().regions().get(pods.region()))
-                .filter(_ -> deployedApplication.isAutoscaledByKubernetes(pods))
+            DeployedApplication deployed, PodSet pods, boolean movesTraffic) {
+        return Optional.ofNullable(deployed.application().settings().regions().get(pods.region()))
+                .filter(_ -> deployed.isAutoscaledByKubernetes(pods))
                 .flatMap(
                         regional -> regional.scaling().map(scaling -> movesTraffic ? regional.nodes() : scaling.min()));
     }
 
-    private static List<HostDeployer.DesiredInstances> desiredInstances(
+    private static List<DesiredInstances> desiredInstances(
             List<Host> hosts, List<Instance> instances, Map<NodeId, InstanceSpec> specs) {
-        List<HostDeployer.DesiredInstances> desired = new ArrayList<>();
+        List<DesiredInstances> desired = new ArrayList<>();
         for (Host host : hosts) {
             Map<NodeId, InstanceSpec> run = new HashMap<>();
             Set<NodeId> stop = new HashSet<>();
@@ -177,17 +175,16 @@ record WorkloadInventory(
                             run.put(instance.node(), specs.get(instance.node()));
                         }
                     });
-            desired.add(new HostDeployer.DesiredInstances(host, run, stop));
+            desired.add(new DesiredInstances(host, run, stop));
         }
         return desired;
     }
 
     /** Returns empty if the release no longer exists. A running instance is then left alone until it must stop. */
-    private static Optional<InstanceSpec> instanceSpec(
-            Instance instance, WorkloadSnapshot.DeployedApplication deployedApplication) {
-        ApplicationSettings settings = deployedApplication.application().settings();
+    private static Optional<InstanceSpec> instanceSpec(Instance instance, DeployedApplication deployed) {
+        ApplicationSettings settings = deployed.application().settings();
         Resources resources = settings.resourcesIn(instance.region());
-        return Optional.ofNullable(deployedApplication.releases().get(instance.release()))
+        return Optional.ofNullable(deployed.releases().get(instance.release()))
                 .flatMap(release -> release.artifact()
                         .map(artifact -> new InstanceSpec(
                                 artifact,

@@ -2,16 +2,16 @@ package dev.holdfast.region.deployment;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.region.deployment.WorkloadInventory.Workload;
 import dev.holdfast.region.deployment.decision.WorkloadDecider;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
+import dev.holdfast.region.deployment.decision.WorkloadSnapshot.ObservedWorkload;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.load.TrafficRates;
@@ -80,28 +80,22 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     }
 
     /**
-     * The external systems that the reconciler uses.
-     *
      * @param traffic supplies the traffic that gateways forwarded in the last few seconds
-     */
-    record Dependencies(
-            HostDeployer hosts,
-            KubernetesDeployer kubernetes,
-            NodeTrafficPoller gateways,
-            Supplier<TrafficRates> traffic) {}
-
-    /**
-     * Creates the reconciler.
-     *
      * @param suffixes generates a short, unique alphanumeric suffix for each new instance ID
      */
     WorkloadReconciler(
-            ReconcilerRuntime runtime, Dependencies dependencies, Supplier<String> suffixes, Duration interval) {
+            ReconcilerRuntime runtime,
+            HostDeployer hosts,
+            KubernetesDeployer kubernetes,
+            NodeTrafficPoller gateways,
+            Supplier<TrafficRates> traffic,
+            Supplier<String> suffixes,
+            Duration interval) {
         this.store = runtime.store();
-        this.hosts = dependencies.hosts();
-        this.kubernetes = dependencies.kubernetes();
-        this.gateways = dependencies.gateways();
-        this.traffic = dependencies.traffic();
+        this.hosts = hosts;
+        this.kubernetes = kubernetes;
+        this.gateways = gateways;
+        this.traffic = traffic;
         this.suffixes = suffixes;
         this.interval = interval;
         this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
@@ -176,7 +170,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
         hosts.submit(inventory.workloads().isEmpty() ? List.of() : inventory.hosts());
         kubernetes.submit(inventory.pods(), () -> controller.holdsLease(INVENTORY));
         gateways.poll(inventory.workloads().values().stream()
-                .map(WorkloadInventory.Workload::snapshot)
+                .map(Workload::snapshot)
                 .filter(WorkloadReconciler::needsGatewayTraffic)
                 .map(WorkloadSnapshot::cluster)
                 .toList());
@@ -200,7 +194,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
             changes.incrementAndGet();
             throw new IllegalStateException("cannot load application " + id, failure);
         }
-        WorkloadInventory.Workload workload = inventory.workloads().get(id);
+        Workload workload = inventory.workloads().get(id);
         if (workload == null) {
             return;
         }
@@ -223,26 +217,20 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
                         .isPresent();
     }
 
-    private WorkloadSnapshot.ObservedWorkload observe(WorkloadSnapshot snapshot, CanaryMetrics canaryMetrics) {
+    private ObservedWorkload observe(WorkloadSnapshot snapshot, CanaryMetrics canaryMetrics) {
         Set<NodeId> draining = snapshot.instances().stream()
                 .filter(instance -> instance.state() == Instance.State.DRAINING)
                 .map(Instance::node)
                 .collect(Collectors.toSet());
-        return new WorkloadSnapshot.ObservedWorkload(
+        return new ObservedWorkload(
                 hosts.lostHosts(),
                 gateways.drainedNodes(snapshot.cluster(), draining),
                 hosts.stoppedInstances(),
                 snapshot.deployedApplication()
                         .map(deployed -> canaryMetrics.statsSinceStepStart(
-                                deployed.newest(), nodes(snapshot), gateways.trafficByGateway(snapshot.cluster())))
+                                deployed.newest(), snapshot.nodes(), gateways.trafficByGateway(snapshot.cluster())))
                         .orElse(Map.of()),
                 kubernetes.observedPods(snapshot.cluster()));
-    }
-
-    private static List<Node> nodes(WorkloadSnapshot snapshot) {
-        return snapshot.clusterSnapshot()
-                .map(ClusterState.ClusterSnapshot::nodes)
-                .orElse(List.of());
     }
 
     /** Decides again within the transaction, because the state can have changed since it was read. */

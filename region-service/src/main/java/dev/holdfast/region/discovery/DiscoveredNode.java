@@ -31,12 +31,12 @@ record DiscoveredNode(
                 .map(EndpointPort::getPort);
         Optional<String> release = Optional.ofNullable(slice.getMetadata().getLabels())
                 .map(labels -> labels.get(KubernetesLabels.RELEASE));
-        return port.stream()
-                .flatMap(number -> Stream.ofNullable(slice.getEndpoints())
-                        .flatMap(List::stream)
-                        .filter(endpoint ->
-                                !endpoint.getAddresses().isEmpty() && !"FQDN".equals(slice.getAddressType()))
-                        .map(endpoint -> fromEndpoint(endpoint, number, release)))
+        if (port.isEmpty() || slice.getEndpoints() == null || "FQDN".equals(slice.getAddressType())) {
+            return List.of();
+        }
+        return slice.getEndpoints().stream()
+                .filter(endpoint -> !endpoint.getAddresses().isEmpty())
+                .map(endpoint -> fromEndpoint(endpoint, port.get(), release))
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package dev.holdfast.region.discovery;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
@@ -39,26 +39,20 @@ final class DiscoveryDecider {
         }
     }
 
-    /**
-     * Computes the changes for one cluster.
-     *
-     * @param found all endpoints of the cluster in the region; a pod can appear once per address
-     */
-    static Changes decide(ClusterState.ClusterSnapshot clusterSnapshot, Region region, List<DiscoveredNode> found) {
-        Map<NodeId, Node> existing =
-                clusterSnapshot.nodes().stream().collect(Collectors.toMap(Node::id, Function.identity()));
+    /** {@code found} lists all endpoints of the cluster in the region; a pod can appear once per address. */
+    static Changes decide(ClusterSnapshot cluster, Region region, List<DiscoveredNode> found) {
+        Map<NodeId, Node> existing = cluster.nodes().stream().collect(Collectors.toMap(Node::id, Function.identity()));
         Map<NodeId, DiscoveredNode> pods = found.stream()
                 .collect(Collectors.toMap(
                         DiscoveredNode::id,
                         Function.identity(),
                         (one, other) -> matchesPod(existing.get(other.id()), other) ? other : one));
-        Set<Node> leaving = clusterSnapshot.nodes().stream()
+        Set<Node> leaving = cluster.nodes().stream()
                 .filter(node -> node.region().equals(region.id()) && KubernetesLabels.isDiscovered(node))
                 .filter(node -> !matchesPod(node, pods.get(node.id())) || shouldDrain(node, pods.get(node.id())))
                 .collect(Collectors.toCollection(HashSet::new));
-        Set<Node> serving = clusterSnapshot.nodes().stream()
-                .filter(clusterSnapshot::takesTraffic)
-                .collect(Collectors.toSet());
+        Set<Node> serving =
+                cluster.nodes().stream().filter(cluster::takesTraffic).collect(Collectors.toSet());
         if (leaving.containsAll(serving)) {
             // These nodes might still respond, and no other node serves yet. If they stop responding, they become
             // unhealthy and are removed then. A node whose name a new pod has taken is still removed, one per
@@ -78,14 +72,11 @@ final class DiscoveryDecider {
                 .map(node -> node.withAdminState(AdminState.DRAINING));
         Stream<Node> added = pods.values().stream()
                 .filter(pod -> !existing.containsKey(pod.id()) || deleted.contains(pod.id()))
-                .map(pod -> toNode(clusterSnapshot.cluster().id(), region, pod));
+                .map(pod -> toNode(cluster.cluster().id(), region, pod));
         return new Changes(deleted, Stream.concat(draining, added).toList());
     }
 
-    /**
-     * Returns whether the node represents the pod. The same name at another address is a different pod, which must
-     * synchronize first.
-     */
+    /** The same name at another address is a different pod, which must synchronize first. */
     private static boolean matchesPod(@Nullable Node node, @Nullable DiscoveredNode pod) {
         return node != null && pod != null && node.address().equals(pod.address());
     }

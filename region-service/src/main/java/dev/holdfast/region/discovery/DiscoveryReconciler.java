@@ -6,6 +6,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.reconciler.Controller;
@@ -40,8 +41,6 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
     private final Controller<ClusterId> controller;
 
     /**
-     * Creates the reconciler.
-     *
      * @param state supplies the replicated cluster state, which can be slightly stale
      * @param watches creates the watches, given a callback for the cluster whose endpoints have changed
      */
@@ -89,16 +88,14 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
     private void reconcileRegion(
             ClusterId cluster, RegionId region, List<DiscoveredNode> found, ReconcileContext context) {
         ClusterState current = state.get();
+        Optional<Region> declared = current.regions().stream()
+                .filter(each -> each.id().equals(region))
+                .findAny();
+        Predicate<NodeId> exists = id -> current.clusters().values().stream()
+                .flatMap(other -> other.nodes().stream())
+                .anyMatch(node -> node.id().equals(id));
         context.commit(
-                computeChanges(
-                        Optional.ofNullable(current.clusters().get(cluster)),
-                        current.regions().stream()
-                                .filter(each -> each.id().equals(region))
-                                .findAny(),
-                        found,
-                        id -> current.clusters().values().stream()
-                                .flatMap(other -> other.nodes().stream())
-                                .anyMatch(node -> node.id().equals(id))),
+                computeChanges(Optional.ofNullable(current.clusters().get(cluster)), declared, found, exists),
                 Optional::isPresent,
                 view -> computeChanges(
                         view.clusterSnapshot(cluster),
@@ -125,7 +122,7 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
      * @param exists tests whether any cluster has the node; nodes of other clusters are never taken over
      */
     private static Optional<DiscoveryDecider.Changes> computeChanges(
-            Optional<ClusterState.ClusterSnapshot> cluster,
+            Optional<ClusterSnapshot> cluster,
             Optional<Region> region,
             List<DiscoveredNode> found,
             Predicate<NodeId> exists) {

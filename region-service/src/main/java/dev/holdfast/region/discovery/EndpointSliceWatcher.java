@@ -22,11 +22,7 @@ final class EndpointSliceWatcher implements AutoCloseable {
     private final KubernetesClient client;
     private final SharedIndexInformer<EndpointSlice> slices;
 
-    /**
-     * Creates a watcher that is not yet started.
-     *
-     * @param onChange receives the cluster of each slice that changes
-     */
+    /** Creates a watcher that is not yet started. {@code onChange} receives the cluster of each changed slice. */
     EndpointSliceWatcher(
             RegionId region, KubernetesClient client, Optional<String> namespace, Consumer<ClusterId> onChange) {
         this.region = region;
@@ -49,15 +45,9 @@ final class EndpointSliceWatcher implements AutoCloseable {
             }
         };
         var endpointSlices = client.discovery().v1().endpointSlices();
-        this.slices = namespace
-                .map(name -> endpointSlices
-                        .inNamespace(name)
-                        .withLabel(KubernetesLabels.NODES_OF)
-                        .runnableInformer(0))
-                .orElseGet(() -> endpointSlices
-                        .inAnyNamespace()
-                        .withLabel(KubernetesLabels.NODES_OF)
-                        .runnableInformer(0));
+        var watched =
+                namespace.isPresent() ? endpointSlices.inNamespace(namespace.get()) : endpointSlices.inAnyNamespace();
+        this.slices = watched.withLabel(KubernetesLabels.NODES_OF).runnableInformer(0);
         slices.addEventHandler(handler);
         // Keep retrying for as long as the Kubernetes API is unreachable.
         slices.exceptionHandler((_, failure) -> {

@@ -9,6 +9,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -16,10 +17,12 @@ import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.evacuation.RegionMonitor.Observation;
 import dev.holdfast.region.evacuation.decision.EvacuationDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationSnapshot;
 import dev.holdfast.region.evacuation.decision.ImpactEstimator;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
+import dev.holdfast.region.evacuation.decision.RegionHealth.Failure;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.load.RegionLoads;
@@ -111,7 +114,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         }
         stableRevision = Optional.empty();
         observedAtNanos = nanoClock.getAsLong();
-        RegionMonitor.Observation observed = monitor.observe();
+        Observation observed = monitor.observe();
         recordLoads(observed.health(), observed.loads());
         if (isStable(observed.health()) && observed.evacuations().isEmpty()) {
             stableRevision = Optional.of(sample.revision());
@@ -150,7 +153,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
 
     @Override
     public Duration reconcile(RegionId region, ReconcileContext context) {
-        RegionMonitor.Observation observed = monitor.observe();
+        Observation observed = monitor.observe();
         RegionHealth health = observed.health(region);
         if (health.isHealthy()) {
             failingSince.remove(region);
@@ -172,11 +175,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         switchovers.clearAttempts(region);
     }
 
-    private void handleFailure(
-            RegionId region,
-            RegionHealth.Failure failure,
-            RegionMonitor.Observation observed,
-            ReconcileContext context) {
+    private void handleFailure(RegionId region, Failure failure, Observation observed, ReconcileContext context) {
         Instant since = failure.since().orElseGet(() -> failingSince.computeIfAbsent(region, _ -> observed.now()));
         boolean isOff = observed.controlSetting(region).state() == ControlState.OFF;
         if (isOff || observed.now().isBefore(since.plus(settings.failedAfter()))) {
@@ -191,20 +190,24 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 .map(LoadHistory::previous)
                 .orElse(RegionLoads.UNKNOWN);
         EvacuationImpact impact = ImpactEstimator.estimate(region, observed.state(), previous);
-        Optional<String> rejection = context.changeStore(change -> hasActiveEvacuation(change, region)
-                ? Optional.<String>empty()
-                : RoutingControlService.set(change, region, ControlSetting.OFF, ACTOR, failure.reason())
-                        .or(() -> {
-                            startFailureEvacuation(change, region, failure, impact);
-                            return Optional.empty();
-                        }));
+        Optional<String> rejection = context.changeStore(change -> {
+            if (hasActiveEvacuation(change, region)) {
+                return Optional.empty();
+            }
+            Optional<String> violation =
+                    RoutingControlService.set(change, region, ControlSetting.OFF, ACTOR, failure.reason());
+            if (violation.isEmpty()) {
+                startFailureEvacuation(change, region, failure, impact);
+            }
+            return violation;
+        });
         rejection.ifPresentOrElse(
                 reason -> recordSkippedFailover(region, failure, reason, context),
                 () -> log.warn("took region {} out of service: {}", region, failure.reason()));
     }
 
     /** Returns why a failed region must stay in service, or empty if it can be taken out. */
-    private Optional<String> reasonToSkipFailover(RegionId region, Instant since, RegionMonitor.Observation observed) {
+    private Optional<String> reasonToSkipFailover(RegionId region, Instant since, Observation observed) {
         if (!settings.automatic()) {
             return Optional.of("holdfast.region.evacuations.automatic is false");
         }
@@ -221,8 +224,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 .anyMatch(evacuation -> evacuation.region().equals(region) && !evacuation.hasEnded());
     }
 
-    private void startFailureEvacuation(
-            StateChange change, RegionId region, RegionHealth.Failure failure, EvacuationImpact impact) {
+    private void startFailureEvacuation(StateChange change, RegionId region, Failure failure, EvacuationImpact impact) {
         Evacuation started = EvacuationService.newEvacuation(
                 change,
                 region,
@@ -231,10 +233,8 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 impact,
                 ACTOR,
                 failure.reason());
-        change.record(JournalEntry.of(
-                        EventType.REGION_FAILED,
-                        ACTOR,
-                        "Region " + region + " failed: " + failure.reason() + ". " + impact.describe())
+        String message = "Region " + region + " failed: " + failure.reason() + ". " + impact.describe();
+        change.record(JournalEntry.of(EventType.REGION_FAILED, ACTOR, message)
                 .about(region)
                 .with(EvacuationService.eventDetails(started)));
         change.put(
@@ -243,8 +243,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
     }
 
     /** Records an event only when the reason changes. */
-    private void recordSkippedFailover(
-            RegionId region, RegionHealth.Failure failure, String reason, ReconcileContext context) {
+    private void recordSkippedFailover(RegionId region, Failure failure, String reason, ReconcileContext context) {
         if (reason.equals(skipReasons.get(region))) {
             return;
         }
@@ -259,7 +258,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         log.warn("region {} failed but remains in service: {}", region, reason);
     }
 
-    private void advanceEvacuation(Evacuation running, RegionMonitor.Observation observed, ReconcileContext context) {
+    private void advanceEvacuation(Evacuation running, Observation observed, ReconcileContext context) {
         EvacuationSnapshot snapshot = snapshot(running, observed);
         EvacuationDecider.Decision decision = EvacuationDecider.decide(snapshot);
         if (!decision.next().equals(running)) {
@@ -275,12 +274,12 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
     /** Returns whether the cluster has a primary with no failover or switchover in progress. */
     private static boolean isSteady(ClusterId cluster, ClusterState state) {
         return Optional.ofNullable(state.clusters().get(cluster))
-                .flatMap(ClusterState.ClusterSnapshot::primary)
+                .flatMap(ClusterSnapshot::primary)
                 .filter(primary -> primary.record().phase() == FailoverPhase.STEADY)
                 .isPresent();
     }
 
-    private EvacuationSnapshot snapshot(Evacuation running, RegionMonitor.Observation observed) {
+    private EvacuationSnapshot snapshot(Evacuation running, Observation observed) {
         RegionId region = running.region();
         return new EvacuationSnapshot(
                 observed.now(),
@@ -298,7 +297,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
 
     private static List<NodeId> switchoverCandidates(ClusterId cluster, RegionId region, ClusterState state) {
         return Optional.ofNullable(state.clusters().get(cluster))
-                .map(clusterSnapshot -> SwitchoverRequester.candidates(clusterSnapshot, region))
+                .map(snapshot -> SwitchoverRequester.candidates(snapshot, region))
                 .orElse(List.of());
     }
 

@@ -38,10 +38,10 @@ final class EvacuationService {
 
     private static final int FULL_SHARE = 100;
 
-    private final DocumentProcessor documentProcessor;
+    private final DocumentProcessor documents;
 
-    EvacuationService(DocumentProcessor documentProcessor) {
-        this.documentProcessor = documentProcessor;
+    EvacuationService(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     static Evacuation require(StateView view, EvacuationId id) {
@@ -110,17 +110,13 @@ final class EvacuationService {
         return change.put(RegionResources.EVACUATION, next);
     }
 
-    /**
-     * Starts a manual evacuation.
-     *
-     * @param impact the current estimate of the impact of losing the region
-     */
+    /** @param impact the current estimate of the impact of losing the region */
     ResponseEntity<?> start(StateChange change, RegionId region, EvacuationRequest request, EvacuationImpact impact) {
         if (change.region(region).isEmpty()) {
             throw RegionService.notFoundProblem(region);
         }
         EvacuationPlan plan = request.plan().orElse(EvacuationPlan.DEFAULT);
-        Violations violations = documentProcessor.validate(request);
+        Violations violations = documents.validate(request);
         checkStages(plan.stages(), violations);
         violations.throwIfAny();
         RegionResources.evacuations(change).stream()
@@ -128,19 +124,11 @@ final class EvacuationService {
                 .findFirst()
                 .ifPresent(EvacuationService::rejectConcurrentEvacuation);
         String caller = Caller.current().name();
-        Evacuation started = newEvacuation(
-                change,
-                region,
-                Evacuation.Cause.MANUAL,
-                plan,
-                impact,
-                caller,
-                request.reason().orElse(""));
-        change.record(JournalEntry.of(
-                        EventType.EVACUATION_STARTED,
-                        caller,
-                        caller + " started an evacuation of region " + region
-                                + request.reason().map(why -> ": " + why).orElse("") + ". " + impact.describe())
+        String reason = request.reason().orElse("");
+        Evacuation started = newEvacuation(change, region, Evacuation.Cause.MANUAL, plan, impact, caller, reason);
+        String message = caller + " started an evacuation of region " + region
+                + request.reason().map(why -> ": " + why).orElse("") + ". " + impact.describe();
+        change.record(JournalEntry.of(EventType.EVACUATION_STARTED, caller, message)
                 .about(region)
                 .with(eventDetails(started)));
         return acceptedResponse(change.put(RegionResources.EVACUATION, started));
@@ -177,7 +165,7 @@ final class EvacuationService {
             DeploymentActionRequest request) {
         Evacuation evacuation = require(change, id);
         preconditions.require("evacuation " + id, Optional.of(evacuation.version()));
-        documentProcessor.validate(request).throwIfAny();
+        documents.validate(request).throwIfAny();
         String caller = Caller.current().name();
         String verb = action.name().toLowerCase(Locale.ROOT);
         String why = verb + " requested by " + caller

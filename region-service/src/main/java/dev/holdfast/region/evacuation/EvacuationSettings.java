@@ -38,8 +38,9 @@ public record EvacuationSettings(
                     + "failed-after, stabilization-window and hold must not be negative");
         }
         if (downPercent < 1 || downPercent > 100 || errorPercent < 1 || errorPercent > 100) {
-            throw new IllegalArgumentException("holdfast.region.evacuations.down-percent and "
-                    + "error-percent must be between 1 and 100 (got " + downPercent + " and " + errorPercent + ")");
+            throw new IllegalArgumentException(
+                    "holdfast.region.evacuations.down-percent and error-percent must be between 1 and 100 (got "
+                            + downPercent + " and " + errorPercent + ")");
         }
     }
 

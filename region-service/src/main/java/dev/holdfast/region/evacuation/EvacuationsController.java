@@ -10,6 +10,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.evacuation.RegionMonitor.Observation;
 import dev.holdfast.region.evacuation.decision.EvacuationAction;
 import dev.holdfast.region.evacuation.decision.ImpactEstimator;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
@@ -48,18 +49,15 @@ import org.springframework.web.bind.annotation.RestController;
 class EvacuationsController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
-    private final EvacuationService evacuationService;
+    private final WriteExecutor writes;
+    private final EvacuationService service;
     private final RegionMonitor monitor;
 
     EvacuationsController(
-            ClusterStateStore store,
-            WriteExecutor writeExecutor,
-            EvacuationService evacuationService,
-            RegionMonitor monitor) {
+            ClusterStateStore store, WriteExecutor writes, EvacuationService service, RegionMonitor monitor) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
-        this.evacuationService = evacuationService;
+        this.writes = writes;
+        this.service = service;
         this.monitor = monitor;
     }
 
@@ -69,7 +67,7 @@ class EvacuationsController {
             summary = "Get region health",
             description = "Includes the estimated impact of losing the region.")
     RegionHealthView health(@PathVariable RegionId region) {
-        RegionMonitor.Observation observed = monitor.observe();
+        Observation observed = monitor.observe();
         RegionHealth health = Optional.ofNullable(observed.health().get(region))
                 .orElseThrow(() -> RegionService.notFoundProblem(region));
         ControlSetting control = observed.controlSetting(region);
@@ -120,11 +118,11 @@ class EvacuationsController {
             description = "Started",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> start(@PathVariable RegionId region, @RequestBody EvacuationRequest body, WriteRequest request) {
-        RegionMonitor.Observation observed = monitor.observe();
-        return writeExecutor.execute(
+        Observation observed = monitor.observe();
+        return writes.execute(
                 request,
                 Optional.of(body),
-                change -> evacuationService.start(
+                change -> service.start(
                         change, region, body, ImpactEstimator.estimate(region, observed.state(), observed.loads())));
     }
 
@@ -183,9 +181,9 @@ class EvacuationsController {
 
     private ResponseEntity<?> applyAction(
             EvacuationId id, EvacuationAction action, DeploymentActionRequest body, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(body),
-                change -> evacuationService.applyAction(change, request.preconditions(), id, action, body));
+                change -> service.applyAction(change, request.preconditions(), id, action, body));
     }
 }

@@ -34,11 +34,7 @@ final class RegionMonitor {
     private final RegionTrafficPoller traffic;
     private final RegionHealth.Thresholds thresholds;
 
-    /**
-     * Creates the monitor.
-     *
-     * @param state supplies the replicated cluster state, which can be slightly stale
-     */
+    /** @param state supplies the replicated cluster state, which can be slightly stale */
     RegionMonitor(
             ClusterStateStore store,
             Supplier<ClusterState> state,
@@ -50,12 +46,7 @@ final class RegionMonitor {
         this.thresholds = thresholds;
     }
 
-    /**
-     * The state of all regions at one point in time.
-     *
-     * @param now the current time on the store clock
-     * @param evacuations active evacuations by region
-     */
+    /** The state of all regions at one time on the store clock. Includes only active evacuations. */
     record Observation(
             Instant now,
             ClusterState state,
@@ -102,21 +93,21 @@ final class RegionMonitor {
     record Sample(Revision revision, Map<RegionId, RegionHealth> health, RegionLoads loads) {}
 
     /** Returns the applications whose instances are not yet ready where the evacuation moves traffic next. */
-    List<ClusterId> unreadyApplications(Evacuation evacuation, ClusterState clusterState) {
+    List<ClusterId> unreadyApplications(Evacuation evacuation, ClusterState current) {
         return evacuation.movesTraffic()
-                ? store.read(view -> EvacuationReadiness.unreadyApplications(evacuation, clusterState, view))
+                ? store.read(view -> EvacuationReadiness.unreadyApplications(evacuation, current, view))
                 : List.of();
     }
 
     Observation observe() {
-        ClusterState clusterState = state.get();
-        return store.read(view -> buildObservation(clusterState, view));
+        ClusterState current = state.get();
+        return store.read(view -> buildObservation(current, view));
     }
 
-    private Observation buildObservation(ClusterState clusterState, StateView view) {
+    private Observation buildObservation(ClusterState current, StateView view) {
         TrafficRates now = traffic.trafficRates();
         Map<RegionId, RegionHealth> health =
-                health(new RegionHealth.Evidence(clusterState, view.observers(), view.opinionsOnSuspectNodes(), now));
+                health(new RegionHealth.Evidence(current, view.observers(), view.opinionsOnSuspectNodes(), now));
         Map<RegionId, RoutingControl> controls = view.routingControls().stream()
                 .filter(control -> control.id().cluster().isEmpty())
                 .collect(Collectors.toMap(control -> control.id().region(), Function.identity()));
@@ -124,8 +115,7 @@ final class RegionMonitor {
                 .filter(evacuation -> !evacuation.hasEnded())
                 .collect(Collectors.toMap(Evacuation::region, Function.identity()));
 
-        return new Observation(
-                view.now(), clusterState, health, controls, evacuations, RegionLoads.of(clusterState, now));
+        return new Observation(view.now(), current, health, controls, evacuations, RegionLoads.of(current, now));
     }
 
     private Map<RegionId, RegionHealth> health(RegionHealth.Evidence evidence) {

@@ -7,7 +7,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import java.time.Duration;
@@ -45,15 +45,13 @@ final class SwitchoverRequester {
     }
 
     /** Returns the eligible candidates outside the region, highest priority first. */
-    static List<NodeId> candidates(ClusterState.ClusterSnapshot clusterSnapshot, RegionId evacuatedRegion) {
-        return clusterSnapshot.nodes().stream()
-                .filter(node -> !node.region().equals(evacuatedRegion) && !clusterSnapshot.isInDisabledRegion(node))
+    static List<NodeId> candidates(ClusterSnapshot cluster, RegionId evacuatedRegion) {
+        return cluster.nodes().stream()
+                .filter(node -> !node.region().equals(evacuatedRegion) && !cluster.isInDisabledRegion(node))
                 .filter(node -> node.adminState() == AdminState.ENABLED
                         && !node.failover().nofailover())
-                .filter(node -> clusterSnapshot
-                        .healthOf(node.id())
-                        .filter(NodeHealth::routable)
-                        .isPresent())
+                .filter(node ->
+                        cluster.healthOf(node.id()).filter(NodeHealth::routable).isPresent())
                 .sorted(Comparator.comparingInt((Node node) -> node.failover().priority())
                         .reversed()
                         .thenComparing(Node::id))
@@ -61,10 +59,7 @@ final class SwitchoverRequester {
                 .toList();
     }
 
-    /**
-     * Requests a switchover, rotating through the candidates. Does nothing within the retry interval of the last
-     * request.
-     */
+    /** Requests a switchover to the next candidate, unless the last request was within the retry interval. */
     void requestSwitchover(RegionId region, ClusterId cluster, List<NodeId> candidates) {
         long now = nanoClock.getAsLong();
         Map<ClusterId, Attempt> inRegion = attempts.computeIfAbsent(region, _ -> new ConcurrentHashMap<>());

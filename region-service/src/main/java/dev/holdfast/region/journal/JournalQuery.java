@@ -36,10 +36,7 @@ record JournalQuery(
 
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
-    /**
-     * Converts the query. Throws a {@code ProblemException} that names the field if a store could not represent or
-     * compare its value.
-     */
+    /** Throws a {@code ProblemException} that names the field if a store could not represent or compare its value. */
     JournalFilter toFilter() {
         Set<String> names = type == null ? Set.of() : type;
         require(

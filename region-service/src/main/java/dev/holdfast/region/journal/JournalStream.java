@@ -129,16 +129,9 @@ final class JournalStream {
 
     private void send(Batch batch) throws IOException {
         if (batch.events().isEmpty()) {
-            send(SseEmitter.event()
-                    .id(batch.newest().toString())
-                    .name("gap")
-                    .data(
-                            Map.of(
-                                    "after",
-                                    position.value(),
-                                    "resumesAfter",
-                                    batch.newest().value()),
-                            MediaType.APPLICATION_JSON));
+            Map<String, Long> gap = Map.of(
+                    "after", position.value(), "resumesAfter", batch.newest().value());
+            send(SseEmitter.event().id(batch.newest().toString()).name("gap").data(gap, MediaType.APPLICATION_JSON));
             position = batch.newest();
             return;
         }

@@ -70,7 +70,6 @@ final class JournalStreamManager implements SmartLifecycle {
         return emitter;
     }
 
-    /** Returns the number of open streams. */
     int openStreamCount() {
         return open.size();
     }

@@ -3,6 +3,8 @@ package dev.holdfast.region.load;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.RegionPreference;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 public record RegionLoads(
         Map<ClusterId, Map<RegionId, Load>> clusters, Map<ClusterId, RegionPreference> preferences, boolean known) {
 
-    public static final RegionLoads UNKNOWN = new RegionLoads(Map.of(), false);
+    public static final RegionLoads UNKNOWN = new RegionLoads(Map.of(), Map.of(), false);
 
     /**
      * The load of one cluster in one region.
@@ -39,36 +41,24 @@ public record RegionLoads(
         preferences = Map.copyOf(preferences);
     }
 
-    /** Creates loads for clusters without region preferences. */
-    public RegionLoads(Map<ClusterId, Map<RegionId, Load>> clusters, boolean known) {
-        this(clusters, Map.of(), known);
-    }
-
     public static RegionLoads of(ClusterState state, TrafficRates traffic) {
         Map<ClusterId, Map<RegionId, Load>> clusters = new HashMap<>();
         Map<ClusterId, RegionPreference> preferences = new HashMap<>();
-        state.clusters().forEach((id, clusterSnapshot) -> {
-            if (!clusterSnapshot.cluster().settings().routes().isEmpty()) {
-                clusters.put(id, loads(clusterSnapshot, traffic));
-                clusterSnapshot
-                        .cluster()
-                        .settings()
-                        .balancing()
-                        .regions()
-                        .ifPresent(preference -> preferences.put(id, preference));
+        state.clusters().forEach((id, cluster) -> {
+            ClusterSettings settings = cluster.cluster().settings();
+            if (!settings.routes().isEmpty()) {
+                clusters.put(id, loads(cluster, traffic));
+                settings.balancing().regions().ifPresent(preference -> preferences.put(id, preference));
             }
         });
         return new RegionLoads(clusters, preferences, traffic.coverage() != TrafficRates.Coverage.INCOMPLETE);
     }
 
-    private static Map<RegionId, Load> loads(ClusterState.ClusterSnapshot clusterSnapshot, TrafficRates traffic) {
-        ClusterId id = clusterSnapshot.cluster().id();
-        Optional<Integer> nodeRate =
-                clusterSnapshot.cluster().settings().limits().nodeRate();
+    private static Map<RegionId, Load> loads(ClusterSnapshot cluster, TrafficRates traffic) {
+        ClusterId id = cluster.cluster().id();
+        Optional<Integer> nodeRate = cluster.cluster().settings().limits().nodeRate();
         Map<RegionId, Integer> nodes = new HashMap<>();
-        clusterSnapshot
-                .nodes()
-                .forEach(node -> nodes.merge(node.region(), clusterSnapshot.takesTraffic(node) ? 1 : 0, Integer::sum));
+        cluster.nodes().forEach(node -> nodes.merge(node.region(), cluster.takesTraffic(node) ? 1 : 0, Integer::sum));
         Map<RegionId, Load> loads = new HashMap<>();
         nodes.forEach((region, count) -> loads.put(
                 region,
@@ -123,10 +113,7 @@ public record RegionLoads(
         return utilization;
     }
 
-    /**
-     * Returns the load of the next preferred region if the cluster defines one, and otherwise the loads of all other
-     * regions.
-     */
+    /** Returns the load of the cluster's next preferred region, if any, and otherwise those of all other regions. */
     private Collection<Load> targetLoads(ClusterId cluster, RegionId region) {
         Map<RegionId, Load> others = new HashMap<>(clusters.getOrDefault(cluster, Map.of()));
         others.remove(region);

@@ -1,11 +1,12 @@
 package dev.holdfast.region.load;
 
-import dev.holdfast.api.RegionMatrixView;
+import dev.holdfast.api.RegionMatrixView.Link;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.load.TrafficRates.Coverage;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,9 +79,10 @@ public final class RegionTrafficPoller {
     }
 
     /** Returns the links from regional gateways to other regions, sorted by source and target. */
-    public List<RegionMatrixView.Link> links() {
+    public List<Link> links() {
         long now = nanoClock.getAsLong();
-        Map<RegionPair, RegionMatrixView.Link> links = new TreeMap<>();
+        Map<RegionPair, Link> links =
+                new TreeMap<>(Comparator.comparing(RegionPair::from).thenComparing(RegionPair::to));
         samples.values().stream()
                 .flatMap(gateway -> gateway.newestReport(now).stream())
                 .filter(report -> !report.global())
@@ -89,25 +91,15 @@ public final class RegionTrafficPoller {
                                 .filter(distance -> !distance.region().equals(from))
                                 .forEach(distance -> links.merge(
                                         new RegionPair(from, distance.region()),
-                                        new RegionMatrixView.Link(
-                                                from, distance.region(), distance.latency(), distance.lossPercent()),
+                                        new Link(from, distance.region(), distance.latency(), distance.lossPercent()),
                                         RegionTrafficPoller::mergeLinks))));
         return List.copyOf(links.values());
     }
 
-    private record RegionPair(RegionId from, RegionId to) implements Comparable<RegionPair> {
+    private record RegionPair(RegionId from, RegionId to) {}
 
-        private static final Comparator<RegionPair> ORDER =
-                Comparator.comparing(RegionPair::from).thenComparing(RegionPair::to);
-
-        @Override
-        public int compareTo(RegionPair other) {
-            return ORDER.compare(this, other);
-        }
-    }
-
-    private static RegionMatrixView.Link mergeLinks(RegionMatrixView.Link one, RegionMatrixView.Link other) {
-        return new RegionMatrixView.Link(
+    private static Link mergeLinks(Link one, Link other) {
+        return new Link(
                 one.from(),
                 one.to(),
                 Stream.of(one.latency(), other.latency())
@@ -134,10 +126,10 @@ public final class RegionTrafficPoller {
         return new TrafficRates(byRegional, byGlobal, coverage(now));
     }
 
-    private TrafficRates.Coverage coverage(long now) {
+    private Coverage coverage(long now) {
         Set<String> current = gateways.get().keySet();
         if (current.isEmpty() && gatewaysExpected) {
-            return TrafficRates.Coverage.INCOMPLETE;
+            return Coverage.INCOMPLETE;
         }
         List<TrafficSamples> listed = samples.entrySet().stream()
                 .filter(entry -> current.contains(entry.getKey()))
@@ -146,11 +138,11 @@ public final class RegionTrafficPoller {
         long reporting =
                 listed.stream().filter(gateway -> gateway.hasRates(now)).count();
         if (reporting == current.size()) {
-            return TrafficRates.Coverage.COMPLETE;
+            return Coverage.COMPLETE;
         }
         long lost = listed.stream().filter(gateway -> gateway.isLost(now)).count();
         return reporting > 0 && reporting + lost == current.size()
-                ? TrafficRates.Coverage.COMPLETE_EXCEPT_LOST
-                : TrafficRates.Coverage.INCOMPLETE;
+                ? Coverage.COMPLETE_EXCEPT_LOST
+                : Coverage.INCOMPLETE;
     }
 }

@@ -13,7 +13,6 @@ public record ResponseRate(double perSecond, double errorsPerSecond, Duration to
 
     public static final ResponseRate NONE = new ResponseRate(0, 0, Duration.ZERO);
 
-    /** Returns the sum of both rates. */
     public ResponseRate plus(ResponseRate other) {
         return new ResponseRate(
                 perSecond + other.perSecond,

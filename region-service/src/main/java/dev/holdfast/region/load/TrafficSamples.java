@@ -1,6 +1,7 @@
 package dev.holdfast.region.load;
 
 import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
@@ -24,11 +25,7 @@ final class TrafficSamples {
     private final long firstPollNanos;
     private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /**
-     * Creates an empty history.
-     *
-     * @param now the time of the first poll, in monotonic nanoseconds
-     */
+    /** @param now the time of the first poll, in monotonic nanoseconds */
     TrafficSamples(long now) {
         this.firstPollNanos = now;
     }
@@ -79,9 +76,7 @@ final class TrafficSamples {
                 : Optional.of(samples.getLast().report());
     }
 
-    /**
-     * Returns the rates, or an empty map if there are fewer than two samples or the latest is older than the window.
-     */
+    /** Returns the rates, or an empty map unless {@link #hasRates} is true. */
     synchronized Map<CounterKey, ResponseRate> rates(long now) {
         if (!hasRates(now)) {
             return Map.of();
@@ -89,25 +84,23 @@ final class TrafficSamples {
         Sample first = samples.getFirst();
         Sample last = samples.getLast();
         double seconds = (last.nanos() - first.nanos()) / 1e9;
-        Map<CounterKey, GatewayTrafficView.Forwarded> before = new HashMap<>();
+        Map<CounterKey, Forwarded> before = new HashMap<>();
         first.report()
                 .forwarded()
                 .forEach(counters -> before.put(new CounterKey(counters.cluster(), counters.region()), counters));
         Map<CounterKey, ResponseRate> rates = new HashMap<>();
-        for (GatewayTrafficView.Forwarded counters : last.report().forwarded()) {
+        for (Forwarded counters : last.report().forwarded()) {
             CounterKey key = new CounterKey(counters.cluster(), counters.region());
             rates.put(key, rateBetween(counters, before.get(key), seconds));
         }
         return rates;
     }
 
-    private static ResponseRate rateBetween(
-            GatewayTrafficView.Forwarded now, GatewayTrafficView.@Nullable Forwarded before, double seconds) {
+    private static ResponseRate rateBetween(Forwarded now, @Nullable Forwarded before, double seconds) {
         // A counter that has decreased indicates a gateway restart.
-        GatewayTrafficView.Forwarded base =
-                before == null || before.responses() > now.responses() || before.errors() > now.errors()
-                        ? new GatewayTrafficView.Forwarded(now.cluster(), now.region(), 0, 0, Duration.ZERO)
-                        : before;
+        Forwarded base = before == null || before.responses() > now.responses() || before.errors() > now.errors()
+                ? new Forwarded(now.cluster(), now.region(), 0, 0, Duration.ZERO)
+                : before;
         return new ResponseRate(
                 (now.responses() - base.responses()) / seconds,
                 (now.errors() - base.errors()) / seconds,

@@ -1,6 +1,6 @@
 package dev.holdfast.region.matrix;
 
-import dev.holdfast.api.RegionMatrixView;
+import dev.holdfast.api.RegionMatrixView.Link;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -45,10 +45,10 @@ final class RegionLinkMetrics {
                 link -> link.latency()
                         .map(time -> time.toNanos() / NANOS_PER_SECOND)
                         .orElse(Double.NaN)));
-        loss.register(toGaugeRows(regions, RegionMatrixView.Link::lossPercent));
+        loss.register(toGaugeRows(regions, Link::lossPercent));
     }
 
-    private List<MultiGauge.Row<?>> toGaugeRows(List<RegionId> regions, ToDoubleFunction<RegionMatrixView.Link> value) {
+    private List<MultiGauge.Row<?>> toGaugeRows(List<RegionId> regions, ToDoubleFunction<Link> value) {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         for (RegionId from : regions) {
             for (RegionId to : regions) {

@@ -36,11 +36,7 @@ final class RegionMatrixService {
     private final RegionTrafficPoller traffic;
     private final ServiceReplicas<ReplicationApi> failover;
 
-    /**
-     * Creates the service.
-     *
-     * @param state supplies the replicated cluster state, which can be slightly stale
-     */
+    /** @param state supplies the replicated cluster state, which can be slightly stale */
     RegionMatrixService(
             ClusterStateStore store,
             Supplier<ClusterState> state,
@@ -53,11 +49,11 @@ final class RegionMatrixService {
     }
 
     RegionMatrixView currentMatrix() {
-        ClusterState clusterState = state.get();
+        ClusterState current = state.get();
         return new RegionMatrixView(
                 traffic.links(),
-                store.read(view -> reachability(clusterState, view.observers(), view.opinionsOnSuspectNodes())),
-                queryReplication(clusterState));
+                store.read(view -> reachability(current, view.observers(), view.opinionsOnSuspectNodes())),
+                queryReplication(current));
     }
 
     /**
@@ -68,7 +64,7 @@ final class RegionMatrixService {
     static List<RegionMatrixView.Reachability> reachability(
             ClusterState state, List<Observer> observers, List<NodeOpinion> opinions) {
         Map<NodeId, RegionId> regions = state.clusters().values().stream()
-                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
+                .flatMap(cluster -> cluster.nodes().stream())
                 .collect(Collectors.toMap(Node::id, Node::region));
         Map<RegionId, Long> nodes =
                 regions.values().stream().collect(Collectors.groupingBy(region -> region, Collectors.counting()));
@@ -92,16 +88,12 @@ final class RegionMatrixService {
     }
 
     /** Queries the multi-region PostgreSQL clusters sequentially, and omits those for which the query fails. */
-    private List<ReplicationView> queryReplication(ClusterState clusterState) {
-        return clusterState.clusters().values().stream()
-                .filter(clusterSnapshot ->
-                        clusterSnapshot.cluster().settings().postgresql().isPresent())
-                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
-                                .map(Node::region)
-                                .distinct()
-                                .count()
-                        > 1)
-                .map(clusterSnapshot -> clusterSnapshot.cluster().id())
+    private List<ReplicationView> queryReplication(ClusterState current) {
+        return current.clusters().values().stream()
+                .filter(cluster -> cluster.cluster().settings().postgresql().isPresent())
+                .filter(cluster ->
+                        cluster.nodes().stream().map(Node::region).distinct().count() > 1)
+                .map(cluster -> cluster.cluster().id())
                 .sorted()
                 .flatMap(cluster -> queryReplication(cluster).stream())
                 .toList();

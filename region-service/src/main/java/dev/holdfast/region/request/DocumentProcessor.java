@@ -4,6 +4,7 @@ import dev.holdfast.api.problem.DocumentProblems;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
 import jakarta.validation.ConstraintViolation;
@@ -12,6 +13,7 @@ import jakarta.validation.Path;
 import jakarta.validation.Validator;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
@@ -42,10 +44,7 @@ public final class DocumentProcessor {
         return violations;
     }
 
-    /**
-     * Applies a JSON merge patch to {@code declaration}. Throws a {@code ProblemException} if the result cannot be
-     * deserialized.
-     */
+    /** Applies a JSON merge patch. Throws a {@code ProblemException} if the result cannot be deserialized. */
     public <T> T applyPatch(T declaration, JsonNode patch, Class<T> type) {
         try {
             T patched = mapper.treeToValue(MergePatch.apply(mapper.valueToTree(declaration), patch), type);
@@ -64,6 +63,11 @@ public final class DocumentProcessor {
     /** Returns the serialized fields of the document as a map. */
     public Map<String, Object> toFieldMap(Object document) {
         return mapper.convertValue(document, FIELD_MAP_TYPE);
+    }
+
+    /** Returns the fields that differ. {@code before} is empty for a new resource. */
+    public Map<String, Object> diff(Optional<?> before, Object after) {
+        return DocumentDiff.between(before.map(this::toFieldMap).orElse(Map.of()), toFieldMap(after));
     }
 
     private static String fieldPath(ConstraintViolation<?> violation) {

@@ -22,4 +22,9 @@ public final class Pagination {
         List<T> page = rest.subList(0, limit);
         return new Page<>(page, Optional.of(id.apply(page.getLast())));
     }
+
+    /** Converts the items of a page. */
+    public static <T, V> Page<V> map(Page<T> page, Function<T, V> toView) {
+        return new Page<>(page.items().stream().map(toView).toList(), page.next());
+    }
 }

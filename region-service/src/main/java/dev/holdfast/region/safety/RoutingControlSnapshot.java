@@ -4,7 +4,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ public record RoutingControlSnapshot(
         List<RegionId> regions,
         List<RoutingControl> recorded,
         List<SafetyRule> rules,
-        Collection<ClusterState.ClusterSnapshot> clusters) {
+        Collection<ClusterSnapshot> clusters) {
 
     public RoutingControlSnapshot {
         regions = List.copyOf(regions);

@@ -6,7 +6,7 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.region.safety.SafetyViolation.ClustersLeftWithoutNodes;
 import dev.holdfast.region.safety.SafetyViolation.RuleViolation;
 import java.time.Duration;
@@ -24,11 +24,7 @@ public final class SafetyDecider {
 
     private SafetyDecider() {}
 
-    /**
-     * Returns all violations that applying these changes together would cause.
-     *
-     * @param changes the desired state of each control that changes
-     */
+    /** Returns all violations that setting these controls together would cause. */
     public static List<SafetyViolation> findViolations(
             RoutingControlSnapshot snapshot, Map<RoutingControlId, ControlState> changes) {
         Change change = new Change(snapshot, new TreeMap<>(changes));
@@ -56,11 +52,7 @@ public final class SafetyDecider {
                 && others.stream().noneMatch(other -> states.allowsTraffic(RoutingControlId.of(other)));
     }
 
-    /**
-     * A requested change with the states before and after it.
-     *
-     * @param changes sorted, so that the same change always produces the same error message
-     */
+    /** The changes are sorted, so that the same request always produces the same error message. */
     private record Change(
             RoutingControlSnapshot snapshot,
             SortedMap<RoutingControlId, ControlState> changes,
@@ -125,16 +117,16 @@ public final class SafetyDecider {
         List<ClusterId> clustersLeftWithoutNodes() {
             DisabledRegions regions = after.disabledRegions();
             return snapshot.clusters().stream()
-                    .filter(clusterSnapshot -> hasServingNode(clusterSnapshot)
-                            && !hasServingNode(clusterSnapshot.withDisabledRegions(
-                                    regions.forCluster(clusterSnapshot.cluster().id()))))
-                    .map(clusterSnapshot -> clusterSnapshot.cluster().id())
+                    .filter(cluster -> hasServingNode(cluster)
+                            && !hasServingNode(cluster.withDisabledRegions(
+                                    regions.forCluster(cluster.cluster().id()))))
+                    .map(cluster -> cluster.cluster().id())
                     .sorted()
                     .toList();
         }
 
-        private static boolean hasServingNode(ClusterState.ClusterSnapshot clusterSnapshot) {
-            return clusterSnapshot.nodes().stream().anyMatch(clusterSnapshot::takesTraffic);
+        private static boolean hasServingNode(ClusterSnapshot cluster) {
+            return cluster.nodes().stream().anyMatch(cluster::takesTraffic);
         }
     }
 }

@@ -43,10 +43,7 @@ public record SafetyRule(
                 Revision.NONE);
     }
 
-    /**
-     * Returns whether the rule applies to a change of {@code control}. A region's control also affects all clusters in
-     * it.
-     */
+    /** Returns whether the rule applies to the control. A region's control also affects all clusters in it. */
     public boolean covers(RoutingControlId control) {
         return controls.contains(control)
                 || (control.cluster().isEmpty()

@@ -23,11 +23,7 @@ public sealed interface SafetyViolation {
         }
     }
 
-    /**
-     * The change would leave clusters without any serving node.
-     *
-     * @param clusters the affected clusters, sorted by ID
-     */
+    /** The change would leave these clusters, sorted by ID, without any serving node. */
     record ClustersLeftWithoutNodes(RoutingControlId control, List<ClusterId> clusters) implements SafetyViolation {
 
         public ClustersLeftWithoutNodes {

@@ -27,22 +27,14 @@ import java.util.Optional;
 record JoiningNode(
         NodeId id, ClusterId cluster, Endpoint address, long incarnation, Optional<HookRequest> hookRequest) {
 
-    /**
-     * A call to the synchronization hook of a node.
-     *
-     * @param tls the TLS settings for verifying the node; empty for plain HTTP
-     */
+    /** A call to the synchronization hook of a node; {@code tls} is empty for plain HTTP. */
     record HookRequest(Endpoint address, String path, Optional<NodeTls> tls, Duration interval, Duration timeout) {
 
         URI uri() {
             return uriAt(address);
         }
 
-        /**
-         * Returns the hook URI with a different authority.
-         *
-         * @param endpoint an equivalent form of the node address
-         */
+        /** Returns the hook URI with an equivalent form of the node address. */
         URI uriAt(Endpoint endpoint) {
             return URI.create((tls.isPresent() ? "https://" : "http://") + endpoint + path);
         }
@@ -69,9 +61,7 @@ record JoiningNode(
         return new HookRequest(address, hook.path(), tls(address, settings), hook.interval(), hook.timeout());
     }
 
-    /**
-     * The hook is called on the port of the node. It uses TLS if gateways do, or if HTTPS health checks use that port.
-     */
+    /** The hook is called on the node's port, with TLS if gateways or HTTPS health checks use it there. */
     private static Optional<NodeTls> tls(Endpoint address, ClusterSettings settings) {
         if (settings.protocol() == NodeProtocol.HTTPS) {
             return Optional.of(settings.tls().orElse(NodeTls.DEFAULT));

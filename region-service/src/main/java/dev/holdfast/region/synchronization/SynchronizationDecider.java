@@ -1,6 +1,6 @@
 package dev.holdfast.region.synchronization;
 
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,11 +49,10 @@ final class SynchronizationDecider {
     static final Duration MAX_REQUEUE_DELAY = Duration.ofSeconds(1);
 
     /** Returns the joining nodes of a cluster, ordered by ID. */
-    static List<JoiningNode> joiningNodes(ClusterState.ClusterSnapshot clusterSnapshot) {
-        return clusterSnapshot.nodes().stream()
+    static List<JoiningNode> joiningNodes(ClusterSnapshot cluster) {
+        return cluster.nodes().stream()
                 .flatMap(node ->
-                        JoiningNode.of(node, clusterSnapshot.cluster().settings(), clusterSnapshot.healthOf(node.id()))
-                                .stream())
+                        JoiningNode.of(node, cluster.cluster().settings(), cluster.healthOf(node.id())).stream())
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.region.synchronization;
 
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.region.synchronization.JoiningNode.HookRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -49,7 +50,7 @@ final class SynchronizationHookClient implements AutoCloseable {
     private final Map<NodeTls, HttpClient> clients = new ConcurrentHashMap<>();
 
     /** Calls the hook once, within its timeout. Failures are returned as a result, not thrown. */
-    Result call(JoiningNode.HookRequest hook) throws InterruptedException {
+    Result call(HookRequest hook) throws InterruptedException {
         try {
             HttpRequest request = HttpRequest.newBuilder(hook.uriAt(connectAddress(hook)))
                     .timeout(hook.timeout())
@@ -80,7 +81,7 @@ final class SynchronizationHookClient implements AutoCloseable {
      * The JDK client uses the configured server name only if the URL contains no host name, so the address is resolved
      * to an IP literal.
      */
-    private static Endpoint connectAddress(JoiningNode.HookRequest hook) throws UnknownHostException {
+    private static Endpoint connectAddress(HookRequest hook) throws UnknownHostException {
         Endpoint address = hook.address();
         return hook.tls().flatMap(NodeTls::serverName).isPresent()
                 ? new Endpoint(InetAddress.getByName(address.host()).getHostAddress(), address.port())
@@ -125,10 +126,7 @@ final class SynchronizationHookClient implements AutoCloseable {
         }
     }
 
-    /**
-     * Used for clusters that disable certificate verification. The extended trust manager also skips host name
-     * verification.
-     */
+    /** For clusters that disable certificate verification. An extended manager also skips host name checks. */
     private static final class TrustAllManager extends X509ExtendedTrustManager {
 
         @Override

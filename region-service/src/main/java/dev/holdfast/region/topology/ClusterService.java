@@ -12,7 +12,8 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
@@ -49,12 +50,12 @@ import tools.jackson.databind.JsonNode;
 @Component
 final class ClusterService {
 
-    private final DocumentProcessor documentProcessor;
-    private final TopologyChangeDescriber topologyChangeDescriber;
+    private final DocumentProcessor documents;
+    private final TopologyChangeDescriber describer;
 
-    ClusterService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
-        this.documentProcessor = documentProcessor;
-        this.topologyChangeDescriber = topologyChangeDescriber;
+    ClusterService(DocumentProcessor documents, TopologyChangeDescriber describer) {
+        this.documents = documents;
+        this.describer = describer;
     }
 
     static Cluster require(StateView view, ClusterId id) {
@@ -65,49 +66,39 @@ final class ClusterService {
     }
 
     static ClusterView toView(StateView view, Cluster cluster) {
-        ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster);
+        ClusterSnapshot snapshot = view.clusterSnapshot(cluster);
+        List<Node> nodes = snapshot.nodes();
         return new ClusterView(
                 cluster.id(),
-                toDeclaration(
-                        cluster,
-                        declaredNodes(
-                                clusterSnapshot.nodes(), dynamicNodeIds(view, cluster.id(), clusterSnapshot.nodes()))),
-                clusterSnapshot.nodes().stream()
-                        .map(node -> NodeView.of(node, clusterSnapshot))
-                        .toList(),
-                clusterSnapshot.primary().map(requirePrimary -> PrimaryView.of(view.globalPause(), requirePrimary)),
+                toDeclaration(cluster, declaredNodes(nodes, dynamicNodeIds(view, cluster.id(), nodes))),
+                nodes.stream().map(node -> NodeView.of(node, snapshot)).toList(),
+                snapshot.primary().map(primary -> PrimaryView.of(view.globalPause(), primary)),
                 cluster.version());
     }
 
-    /**
-     * Creates or replaces a cluster.
-     *
-     * @param submitted the desired declaration, in which a masked secret refers to the stored one
-     */
+    /** Creates or replaces a cluster. A masked secret in the declaration refers to the stored one. */
     ResponseEntity<?> declare(
             StateChange change, Preconditions preconditions, ClusterId id, ClusterDeclaration submitted) {
         Optional<Cluster> existing = change.cluster(id);
         preconditions.require("cluster " + id, existing.map(Cluster::version));
-        Violations violations = documentProcessor.validate(submitted);
+        Violations violations = documents.validate(submitted);
         ClusterDeclaration declared = resolveSecrets(submitted, existing.map(Cluster::settings), violations);
-        Optional<ClusterState.ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
-        Set<NodeId> dynamicNodes = dynamicNodeIds(
-                change, id, before.map(ClusterState.ClusterSnapshot::nodes).orElse(List.of()));
+        Optional<ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
+        Set<NodeId> dynamicNodes =
+                dynamicNodeIds(change, id, before.map(ClusterSnapshot::nodes).orElse(List.of()));
         ClusterValidator.check(
                 id, declared, existingResources(change, declared).withDynamicNodes(dynamicNodes), violations);
-        before.map(clusterSnapshot -> clusterSnapshot.withNodes(declaredNodes(clusterSnapshot.nodes(), dynamicNodes)))
-                .ifPresent(clusterSnapshot -> PrimaryValidator.check(clusterSnapshot, declared, violations));
+        before.map(snapshot -> snapshot.withNodes(declaredNodes(snapshot.nodes(), dynamicNodes)))
+                .ifPresent(snapshot -> PrimaryValidator.check(snapshot, declared, violations));
         violations.throwIfAny();
         rejectDynamicNodes(dynamicNodes, declared, violations);
         violations.throwIfAny();
         ClusterChangePlan plan = ClusterChangePlan.of(id, declared, before, dynamicNodes);
         if (!plan.isNoOp()) {
             change.record(JournalEntry.of(
-                            EventType.CLUSTER_DECLARED,
-                            Caller.current().name(),
-                            topologyChangeDescriber.eventMessage(id, plan))
+                            EventType.CLUSTER_DECLARED, Caller.current().name(), describer.eventMessage(id, plan))
                     .about(id)
-                    .with(topologyChangeDescriber.eventDetails(id, plan)));
+                    .with(describer.eventDetails(id, plan)));
             applyPlan(change, id, plan, existing.map(Cluster::version).orElse(Revision.NONE));
         }
         Cluster stored = require(change, id);
@@ -120,23 +111,20 @@ final class ClusterService {
                 HealthCheckValidator.resolveSecret(submitted.check(), stored.map(ClusterSettings::check), violations),
                 HookSecretResolver.resolve(submitted.restart(), stored.flatMap(ClusterSettings::restart), violations));
         Optional<FailoverPolicy> policy = stored.flatMap(ClusterSettings::failoverPolicy);
+        Optional<PostgresSettings> postgresql = declared.postgresql().map(settings -> {
+            FailoverPolicy failover = settings.failover();
+            var hooks = HookSecretResolver.resolve("postgresql.failover.hooks", failover.hooks(), policy, violations);
+            return settings.with(failover.with(hooks));
+        });
         return declared.withDrivers(
-                declared.postgresql()
-                        .map(settings -> settings.with(settings.failover()
-                                .with(HookSecretResolver.resolve(
-                                        "postgresql.failover.hooks",
-                                        settings.failover().hooks(),
-                                        policy,
-                                        violations)))),
-                HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));
+                postgresql, HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));
     }
 
     ResponseEntity<?> patch(StateChange change, Preconditions preconditions, ClusterId id, JsonNode patch) {
         List<Node> nodes = change.nodesOf(id);
         ClusterDeclaration declaration =
                 toDeclaration(require(change, id), declaredNodes(nodes, dynamicNodeIds(change, id, nodes)));
-        return declare(
-                change, preconditions, id, documentProcessor.applyPatch(declaration, patch, ClusterDeclaration.class));
+        return declare(change, preconditions, id, documents.applyPatch(declaration, patch, ClusterDeclaration.class));
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id) {
@@ -145,12 +133,11 @@ final class ClusterService {
         SafetyRuleService.requireUnreferenced(
                 change, control -> control.cluster().equals(Optional.of(id)));
         List<Node> nodes = change.nodesOf(id);
-        change.record(JournalEntry.of(
-                        EventType.CLUSTER_DELETED,
-                        Caller.current().name(),
-                        "Cluster " + id + " and its " + nodes.size() + " nodes were deleted")
-                .about(id)
-                .with(Map.of("removed", TopologyChangeDescriber.abbreviatedIds(nodes))));
+        String message = "Cluster " + id + " and its " + nodes.size() + " nodes were deleted";
+        change.record(
+                JournalEntry.of(EventType.CLUSTER_DELETED, Caller.current().name(), message)
+                        .about(id)
+                        .with(Map.of("removed", TopologyChangeDescriber.abbreviatedIds(nodes))));
         change.delete(id);
         return ResourceResponses.noContent();
     }
@@ -192,7 +179,8 @@ final class ClusterService {
             if (id.isPresent()) {
                 violations.add(
                         "nodes[" + i + "].id",
-                        "node " + id.get() + " is managed by the application or by Kubernetes "
+                        "node " + id.get()
+                                + " is managed by the application or by Kubernetes "
                                 + "discovery; remove it from the declaration");
             }
         }

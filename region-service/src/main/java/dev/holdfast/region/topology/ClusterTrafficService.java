@@ -30,15 +30,15 @@ final class ClusterTrafficService {
     /** Ensures that a forgotten fault expires by the next day. */
     private static final Duration MAX_FAULT_DURATION = Duration.ofHours(24);
 
-    private final DocumentProcessor documentProcessor;
+    private final DocumentProcessor documents;
 
-    ClusterTrafficService(DocumentProcessor documentProcessor) {
-        this.documentProcessor = documentProcessor;
+    ClusterTrafficService(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     ResponseEntity<?> injectFault(StateChange change, Preconditions preconditions, ClusterId id, FaultRequest request) {
         ClusterTraffic stored = requireTrafficState(change, preconditions, id);
-        Violations violations = documentProcessor.validate(request);
+        Violations violations = documents.validate(request);
         if (request.delay().isEmpty() && request.abort().isEmpty()) {
             violations.add("delay", "at least one of delay and abort is required");
         }
@@ -59,7 +59,7 @@ final class ClusterTrafficService {
                 caller);
         change.record(JournalEntry.of(EventType.FAULT_INJECTED, caller, describeFault(id, fault))
                 .about(id)
-                .with(documentProcessor.toFieldMap(fault)));
+                .with(documents.toFieldMap(fault)));
         ClusterTraffic updated = change.put(stored.withFault(Optional.of(fault)));
         return ResponseEntity.ok().eTag(VersionTag.of(updated.version())).body(fault);
     }
@@ -100,7 +100,8 @@ final class ClusterTrafficService {
         if (ClusterService.require(change, id).settings().postgresql().isPresent()) {
             throw new ProblemException(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
-                    "Cluster " + id + " is a PostgreSQL cluster; fault injection and response "
+                    "Cluster " + id
+                            + " is a PostgreSQL cluster; fault injection and response "
                             + "caching apply only to HTTP clusters.");
         }
         Optional<ClusterTraffic> stored = change.traffic(id);

@@ -44,12 +44,12 @@ import tools.jackson.databind.JsonNode;
 class ClustersController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
+    private final WriteExecutor writes;
     private final ClusterService service;
 
-    ClustersController(ClusterStateStore store, WriteExecutor writeExecutor, ClusterService service) {
+    ClustersController(ClusterStateStore store, WriteExecutor writes, ClusterService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
+        this.writes = writes;
         this.service = service;
     }
 
@@ -61,11 +61,7 @@ class ClustersController {
         return store.read(view -> {
             Page<Cluster> page = Pagination.page(
                     view.clusters(), cluster -> cluster.id().value(), after.map(ClusterId::value), limit);
-            return new Page<>(
-                    page.items().stream()
-                            .map(cluster -> ClusterService.toView(view, cluster))
-                            .toList(),
-                    page.next());
+            return Pagination.map(page, cluster -> ClusterService.toView(view, cluster));
         });
     }
 
@@ -101,7 +97,7 @@ class ClustersController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
     ResponseEntity<?> declare(
             @PathVariable ClusterId id, @RequestBody ClusterDeclaration declaration, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(declaration),
                 change -> service.declare(change, request.preconditions(), id, declaration));
@@ -121,7 +117,7 @@ class ClustersController {
             description = "The updated cluster",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
     ResponseEntity<?> patch(@PathVariable ClusterId id, @RequestBody JsonNode patch, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request, Optional.of(patch), change -> service.patch(change, request.preconditions(), id, patch));
     }
 
@@ -129,7 +125,6 @@ class ClustersController {
     @Operation(operationId = "deleteCluster", summary = "Delete a cluster", description = "Also deletes its nodes.")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
-        return writeExecutor.execute(
-                request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
+        return writes.execute(request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
     }
 }

@@ -11,7 +11,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.routing.DisabledRegions;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateChange;
@@ -43,12 +43,12 @@ import tools.jackson.databind.JsonNode;
 @Component
 final class NodeService {
 
-    private final DocumentProcessor documentProcessor;
-    private final TopologyChangeDescriber topologyChangeDescriber;
+    private final DocumentProcessor documents;
+    private final TopologyChangeDescriber describer;
 
-    NodeService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
-        this.documentProcessor = documentProcessor;
-        this.topologyChangeDescriber = topologyChangeDescriber;
+    NodeService(DocumentProcessor documents, TopologyChangeDescriber describer) {
+        this.documents = documents;
+        this.describer = describer;
     }
 
     static Node require(StateView view, NodeId id) {
@@ -62,7 +62,7 @@ final class NodeService {
         Cluster cluster = ClusterService.require(view, node.cluster());
         return NodeView.of(
                 node,
-                ClusterState.ClusterSnapshot.of(
+                ClusterSnapshot.of(
                                 cluster,
                                 List.of(node),
                                 view.health(node.id()).stream().toList(),
@@ -72,10 +72,7 @@ final class NodeService {
                                 DisabledRegions.of(view.routingControls()).forCluster(cluster.id())));
     }
 
-    /**
-     * Replaces {@code before} with {@code after}. If the address changes, the health of the node is evaluated from
-     * scratch.
-     */
+    /** If the address changes, the health of the node is evaluated from scratch. */
     static Node replace(StateChange change, Node before, Node after) {
         if (NodeMapper.hasAddressChanged(before, after)) {
             change.delete(before.id());
@@ -98,20 +95,17 @@ final class NodeService {
             Optional<String> forceReason) {
         Optional<Node> existing = change.node(id);
         preconditions.require("node " + id, existing.map(Node::version));
-        Violations violations = documentProcessor.validate(declared);
+        Violations violations = documents.validate(declared);
         Optional<Cluster> cluster = declared.cluster().flatMap(change::cluster);
-        if (cluster.isEmpty()) {
-            declared.cluster()
-                    .ifPresent(missing ->
-                            violations.add("cluster", "cluster " + missing + " is not declared; declare it first"));
+        if (cluster.isEmpty() && declared.cluster().isPresent()) {
+            violations.add("cluster", "cluster " + declared.cluster().get() + " is not declared; declare it first");
         }
-        Optional<ClusterState.ClusterSnapshot> clusterSnapshot = cluster.map(known -> change.clusterSnapshot(known));
-        List<Node> peers =
-                clusterSnapshot.map(ClusterState.ClusterSnapshot::nodes).orElse(List.of());
+        Optional<ClusterSnapshot> snapshot = cluster.map(known -> change.clusterSnapshot(known));
+        List<Node> peers = snapshot.map(ClusterSnapshot::nodes).orElse(List.of());
         ExistingResources existingResources = ExistingResources.of(
                 change.regions(), List.of(), existing.stream().toList());
         NodeValidator.check(id, declared, peers, existingResources, violations);
-        clusterSnapshot.ifPresent(known -> {
+        snapshot.ifPresent(known -> {
             PostgresValidator.check(id, declared, known, violations);
             PublicationValidator.check(declared, known.cluster(), violations);
             SpareValidator.check(id, declared, known, violations);
@@ -124,10 +118,10 @@ final class NodeService {
         if (existing.filter(desired::equals).isPresent()) {
             return toResponse(change, existing, desired);
         }
-        Map<String, Object> changes = topologyChangeDescriber.nodeChanges(existing, desired);
+        Map<String, Object> changes = describer.nodeChanges(existing, desired);
         Map<String, Object> details = new LinkedHashMap<>(changes);
-        existing.ifPresent(node -> details.putAll(
-                checkLastServingNode(clusterSnapshot.orElseThrow(), node, Optional.of(desired), forceReason)));
+        existing.ifPresent(node ->
+                details.putAll(checkLastServingNode(snapshot.orElseThrow(), node, Optional.of(desired), forceReason)));
         String message = existing.isEmpty()
                 ? "Node " + id + " at " + desired.address() + " was added to cluster " + desired.cluster()
                 : "Node " + id + " was updated: " + DocumentDiff.describe(changes);
@@ -140,42 +134,25 @@ final class NodeService {
         return toResponse(change, existing, stored);
     }
 
-    /**
-     * Applies a merge patch to a node.
-     *
-     * @param forceReason see {@link #declare}
-     */
     ResponseEntity<?> patch(
             StateChange change, Preconditions preconditions, NodeId id, JsonNode patch, Optional<String> forceReason) {
-        Node node = require(change, id);
-        NodeDeclaration declaration = NodeMapper.toDeclaration(node);
-        return declare(
-                change,
-                preconditions,
-                id,
-                documentProcessor.applyPatch(declaration, patch, NodeDeclaration.class),
-                forceReason);
+        NodeDeclaration current = NodeMapper.toDeclaration(require(change, id));
+        NodeDeclaration patched = documents.applyPatch(current, patch, NodeDeclaration.class);
+        return declare(change, preconditions, id, patched, forceReason);
     }
 
-    /**
-     * Deletes a node.
-     *
-     * @param forceReason see {@link #declare}
-     */
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, NodeId id, Optional<String> forceReason) {
         Node node = require(change, id);
         preconditions.require("node " + id, Optional.of(node.version()));
         ClusterId cluster = node.cluster();
-        ClusterState.ClusterSnapshot clusterSnapshot = clusterOf(change, node);
-        PrimaryValidator.requireDeletable(clusterSnapshot, node);
+        ClusterSnapshot snapshot = clusterOf(change, node);
+        PrimaryValidator.requireDeletable(snapshot, node);
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("address", node.address().toString());
         details.put("adminState", node.adminState().name());
-        details.putAll(checkLastServingNode(clusterSnapshot, node, Optional.empty(), forceReason));
-        change.record(JournalEntry.of(
-                        EventType.NODE_DELETED,
-                        Caller.current().name(),
-                        "Node " + id + " was deleted from cluster " + cluster)
+        details.putAll(checkLastServingNode(snapshot, node, Optional.empty(), forceReason));
+        String message = "Node " + id + " was deleted from cluster " + cluster;
+        change.record(JournalEntry.of(EventType.NODE_DELETED, Caller.current().name(), message)
                 .about(node.region())
                 .about(cluster, id)
                 .with(details));
@@ -184,37 +161,32 @@ final class NodeService {
         return ResourceResponses.noContent();
     }
 
-    /**
-     * Sets the admin state of a node.
-     *
-     * @param force whether to take even the last serving node out of service; the caller must already be authorized
-     */
+    /** {@code force} takes even the last serving node out of service; the caller must already be authorized. */
     ResponseEntity<?> setAdminState(
             StateChange change, Preconditions preconditions, NodeId id, AdminStateRequest request, boolean force) {
         Node node = require(change, id);
         preconditions.require("node " + id, Optional.of(node.version()));
-        Violations violations = documentProcessor.validate(request);
+        Violations violations = documents.validate(request);
         request.reason().ifPresent(reason -> TextValidator.check("reason", reason, violations));
         violations.throwIfAny();
         Node desired = node.transitionTo(request.adminState());
         if (desired.equals(node)) {
             return toResponse(change, Optional.of(node), node);
         }
-        ClusterState.ClusterSnapshot clusterSnapshot = clusterOf(change, node);
-        PrimaryValidator.check(clusterSnapshot, node, desired.adminState(), violations);
+        ClusterSnapshot snapshot = clusterOf(change, node);
+        PrimaryValidator.check(snapshot, node, desired.adminState(), violations);
         violations.throwIfAny();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("from", node.adminState().name());
         details.put("to", desired.adminState().name());
         request.reason().ifPresent(reason -> details.put("reason", reason));
         details.putAll(checkLastServingNode(
-                clusterSnapshot, node, Optional.of(desired), request.reason().filter(_ -> force)));
+                snapshot, node, Optional.of(desired), request.reason().filter(_ -> force)));
+        String message = "Admin state of node " + id + " changed from " + node.adminState() + " to "
+                + desired.adminState()
+                + request.reason().map(reason -> ": " + reason).orElse("");
         change.record(JournalEntry.of(
-                        EventType.NODE_ADMIN_STATE_CHANGED,
-                        Caller.current().name(),
-                        "Admin state of node " + id + " changed from " + node.adminState() + " to "
-                                + desired.adminState()
-                                + request.reason().map(reason -> ": " + reason).orElse(""))
+                        EventType.NODE_ADMIN_STATE_CHANGED, Caller.current().name(), message)
                 .about(node.region())
                 .about(node.cluster(), id)
                 .with(details));
@@ -226,12 +198,9 @@ final class NodeService {
      * returns additional event details when the change is forced, and throws a {@code ProblemException} otherwise.
      */
     private static Map<String, Object> checkLastServingNode(
-            ClusterState.ClusterSnapshot clusterSnapshot,
-            Node node,
-            Optional<Node> after,
-            Optional<String> forceReason) {
-        if (!clusterSnapshot.isLastInService(node)
-                || after.filter(clusterSnapshot::takesTraffic).isPresent()) {
+            ClusterSnapshot snapshot, Node node, Optional<Node> after, Optional<String> forceReason) {
+        if (!snapshot.isLastInService(node)
+                || after.filter(snapshot::takesTraffic).isPresent()) {
             return Map.of();
         }
         String reason = forceReason.orElseThrow(() -> new ProblemException(
@@ -242,7 +211,7 @@ final class NodeService {
         return Map.of("forced", "no other node of the cluster is serving traffic", "reason", reason);
     }
 
-    private static ClusterState.ClusterSnapshot clusterOf(StateView view, Node node) {
+    private static ClusterSnapshot clusterOf(StateView view, Node node) {
         // The store guarantees that the cluster of a node exists.
         return view.clusterSnapshot(node.cluster()).orElseThrow();
     }

@@ -62,12 +62,12 @@ class NodesController {
     private static final String REASON_DESCRIPTION = "Reason, required with `force`.";
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
+    private final WriteExecutor writes;
     private final NodeService service;
 
-    NodesController(ClusterStateStore store, WriteExecutor writeExecutor, NodeService service) {
+    NodesController(ClusterStateStore store, WriteExecutor writes, NodeService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
+        this.writes = writes;
         this.service = service;
     }
 
@@ -126,7 +126,7 @@ class NodesController {
             @RequestBody NodeDeclaration declaration,
             WriteRequest request) {
         Optional<String> forceReason = authorizeForce(force, reason);
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(declaration),
                 change -> service.declare(change, request.preconditions(), id, declaration, forceReason));
@@ -154,7 +154,7 @@ class NodesController {
             @RequestBody JsonNode patch,
             WriteRequest request) {
         Optional<String> forceReason = authorizeForce(force, reason);
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(patch),
                 change -> service.patch(change, request.preconditions(), id, patch, forceReason));
@@ -171,7 +171,7 @@ class NodesController {
             @Parameter(description = REASON_DESCRIPTION) @RequestParam Optional<String> reason,
             WriteRequest request) {
         Optional<String> forceReason = authorizeForce(force, reason);
-        return writeExecutor.execute(
+        return writes.execute(
                 request, Optional.empty(), change -> service.delete(change, request.preconditions(), id, forceReason));
     }
 
@@ -198,7 +198,7 @@ class NodesController {
         if (force) {
             SafetyOverride.requireAllowed(body.reason());
         }
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(body),
                 change -> service.setAdminState(change, request.preconditions(), id, body, force));
@@ -218,8 +218,7 @@ class NodesController {
 
     private static List<NodeView> allNodeViews(StateView view) {
         return ClusterStateReplica.readAll(view).clusters().values().stream()
-                .flatMap(clusterSnapshot ->
-                        clusterSnapshot.nodes().stream().map(node -> NodeView.of(node, clusterSnapshot)))
+                .flatMap(snapshot -> snapshot.nodes().stream().map(node -> NodeView.of(node, snapshot)))
                 .sorted(Comparator.comparing(NodeView::id))
                 .toList();
     }

@@ -34,12 +34,10 @@ import tools.jackson.databind.JsonNode;
 @Component
 public final class RegionService {
 
-    private final DocumentProcessor documentProcessor;
-    private final TopologyChangeDescriber topologyChangeDescriber;
+    private final DocumentProcessor documents;
 
-    RegionService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
-        this.documentProcessor = documentProcessor;
-        this.topologyChangeDescriber = topologyChangeDescriber;
+    RegionService(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     static Region require(StateView view, RegionId id) {
@@ -70,7 +68,7 @@ public final class RegionService {
         Optional<Region> existing = change.region(id);
         preconditions.require("region " + id, existing.map(Region::version));
         List<Node> nodes = nodesIn(change, id);
-        Violations violations = documentProcessor.validate(declared);
+        Violations violations = documents.validate(declared);
         RegionValidator.check(id, declared, nodes, hostsIn(change, id), violations);
         violations.throwIfAny();
         Region desired = new Region(
@@ -83,7 +81,7 @@ public final class RegionService {
             return ResourceResponses.createdOrUpdated(existing, viewOf(desired, nodes.size()), desired.version());
         }
         Map<String, Object> changes =
-                topologyChangeDescriber.diff(existing.map(RegionService::toDeclaration), toDeclaration(desired));
+                documents.diff(existing.map(RegionService::toDeclaration), toDeclaration(desired));
         String message = existing.isEmpty()
                 ? "Region " + id + " was created with zones " + desired.zones()
                 : "Region " + id + " was updated: " + DocumentDiff.describe(changes);
@@ -97,7 +95,7 @@ public final class RegionService {
 
     ResponseEntity<?> patch(StateChange change, Preconditions preconditions, RegionId id, JsonNode patch) {
         RegionDeclaration patched =
-                documentProcessor.applyPatch(toDeclaration(require(change, id)), patch, RegionDeclaration.class);
+                documents.applyPatch(toDeclaration(require(change, id)), patch, RegionDeclaration.class);
         return declare(change, preconditions, id, patched);
     }
 

@@ -44,12 +44,12 @@ import tools.jackson.databind.JsonNode;
 class RegionsController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
+    private final WriteExecutor writes;
     private final RegionService service;
 
-    RegionsController(ClusterStateStore store, WriteExecutor writeExecutor, RegionService service) {
+    RegionsController(ClusterStateStore store, WriteExecutor writes, RegionService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
+        this.writes = writes;
         this.service = service;
     }
 
@@ -93,7 +93,7 @@ class RegionsController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
     ResponseEntity<?> declare(
             @PathVariable RegionId id, @RequestBody RegionDeclaration declaration, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(declaration),
                 change -> service.declare(change, request.preconditions(), id, declaration));
@@ -115,7 +115,7 @@ class RegionsController {
             description = "The updated region",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
     ResponseEntity<?> patch(@PathVariable RegionId id, @RequestBody JsonNode patch, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request, Optional.of(patch), change -> service.patch(change, request.preconditions(), id, patch));
     }
 
@@ -124,7 +124,6 @@ class RegionsController {
             Rejected if the region has nodes or hosts, a safety rule covers it, or all other regions are off.""")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable RegionId id, WriteRequest request) {
-        return writeExecutor.execute(
-                request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
+        return writes.execute(request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
     }
 }

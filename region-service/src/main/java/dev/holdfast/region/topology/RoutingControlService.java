@@ -14,7 +14,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
@@ -52,10 +52,10 @@ public final class RoutingControlService {
     /** An error about many clusters lists this many and counts the rest. */
     private static final int MAX_LISTED_CLUSTERS = 20;
 
-    private final DocumentProcessor documentProcessor;
+    private final DocumentProcessor documents;
 
-    RoutingControlService(DocumentProcessor documentProcessor) {
-        this.documentProcessor = documentProcessor;
+    RoutingControlService(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     /**
@@ -66,10 +66,7 @@ public final class RoutingControlService {
      */
     record Overrides(boolean force, Set<SafetyRuleId> rules) {}
 
-    /**
-     * Returns the control of every region, and of every cluster in each region where it has nodes or a stored control.
-     * Sorted by ID.
-     */
+    /** Returns the control of every region, and of each cluster where it has nodes or a control, sorted by ID. */
     static List<RoutingControlView> list(StateView view) {
         List<RoutingControl> recorded = view.routingControls();
         Set<RoutingControlId> ids = new TreeSet<>();
@@ -107,7 +104,7 @@ public final class RoutingControlService {
             Overrides overrides) {
         Revision version = readView(change, id).version();
         preconditions.require("routing control " + id, Optional.of(version));
-        documentProcessor.validate(request).throwIfAny();
+        documents.validate(request).throwIfAny();
         Map<RoutingControlId, DesiredControl> desired =
                 Map.of(id, new DesiredControl(request.state(), request.share(), ""));
         checkShares(desired).throwIfAny();
@@ -119,7 +116,7 @@ public final class RoutingControlService {
     ResponseEntity<?> setAll(
             StateChange change, Preconditions preconditions, RoutingControlsRequest request, Overrides overrides) {
         preconditions.require("the set of routing controls", Optional.of(latestVersion(change)));
-        Violations violations = documentProcessor.validate(request);
+        Violations violations = documents.validate(request);
         violations.throwIfAny();
         Map<RoutingControlId, DesiredControl> desired = new LinkedHashMap<>();
         for (int i = 0; i < request.controls().size(); i++) {
@@ -133,13 +130,9 @@ public final class RoutingControlService {
         violations.throwIfAny();
         checkShares(desired).throwIfAny();
         set(change, desired, request.reason(), overrides);
-        return ResponseEntity.ok()
-                .eTag(VersionTag.of(latestVersion(change)))
-                .body(new Page<>(
-                        desired.keySet().stream()
-                                .map(id -> readView(change, id))
-                                .toList(),
-                        Optional.empty()));
+        List<RoutingControlView> views =
+                desired.keySet().stream().map(id -> readView(change, id)).toList();
+        return ResponseEntity.ok().eTag(VersionTag.of(latestVersion(change))).body(new Page<>(views, Optional.empty()));
     }
 
     /** Adds a violation if the region or cluster of the control does not exist. */
@@ -152,11 +145,7 @@ public final class RoutingControlService {
                 .ifPresent(cluster -> violations.add(field, "cluster " + cluster + " is not declared"));
     }
 
-    /**
-     * The requested setting of one control.
-     *
-     * @param fieldPrefix the prefix of its field paths in error responses
-     */
+    /** The requested setting of one control, and the prefix of its field paths in error responses. */
     private record DesiredControl(ControlState state, Optional<Integer> share, String fieldPrefix) {
 
         boolean matches(RoutingControlView control) {
@@ -197,24 +186,18 @@ public final class RoutingControlService {
             if (isOverridden(violation, overrides)) {
                 overridden.add(describe(violation));
             } else {
-                blocking.addConflict(
-                        problemCode(violation),
-                        Objects.requireNonNull(
-                                                desired.get(violation.control()),
-                                                "a violation must refer to a requested control")
-                                        .fieldPrefix()
-                                + "state",
-                        describe(violation) + "; " + remedy(violation));
+                String field =
+                        Objects.requireNonNull(desired.get(violation.control())).fieldPrefix() + "state";
+                blocking.addConflict(problemCode(violation), field, describe(violation) + "; " + remedy(violation));
             }
         }
         blocking.throwIfAny();
         String caller = Caller.current().name();
-        changed.keySet()
-                .forEach(id -> saveAndJournal(
-                        change,
-                        id,
-                        Objects.requireNonNull(desired.get(id), "a changed control must have been requested"),
-                        new ChangeContext(caller, reason, overridden)));
+        desired.forEach((id, target) -> {
+            if (changed.containsKey(id)) {
+                saveAndJournal(change, id, target, caller, reason, overridden);
+            }
+        });
     }
 
     /**
@@ -226,16 +209,11 @@ public final class RoutingControlService {
             StateChange change, RegionId region, ControlSetting setting, String actor, String reason) {
         RoutingControlId id = RoutingControlId.of(region);
         Optional<Integer> share = Optional.of(setting.share()).filter(percent -> percent < RoutingControl.FULL_SHARE);
-        Map<RoutingControlId, DesiredControl> desired = Map.of(id, new DesiredControl(setting.state(), share, ""));
-        Map<RoutingControlId, ControlState> changed = pendingChanges(change, desired);
+        DesiredControl desired = new DesiredControl(setting.state(), share, "");
+        Map<RoutingControlId, ControlState> changed = pendingChanges(change, Map.of(id, desired));
         List<SafetyViolation> safetyViolations = findViolations(change, changed);
-        if (safetyViolations.isEmpty()) {
-            ChangeContext context = new ChangeContext(actor, Optional.of(reason), List.of());
-            desired.forEach((control, target) -> {
-                if (changed.containsKey(control)) {
-                    saveAndJournal(change, control, target, context);
-                }
-            });
+        if (safetyViolations.isEmpty() && !changed.isEmpty()) {
+            saveAndJournal(change, id, desired, actor, Optional.of(reason), List.of());
         }
         return safetyViolations.stream().findFirst().map(RoutingControlService::describe);
     }
@@ -258,20 +236,13 @@ public final class RoutingControlService {
             return List.of();
         }
         // Reading all clusters blocks every other transaction, so do it only when a control is turned off.
-        Collection<ClusterState.ClusterSnapshot> clusters = changed.containsValue(ControlState.OFF)
+        Collection<ClusterSnapshot> clusters = changed.containsValue(ControlState.OFF)
                 ? ClusterStateReplica.readAll(view).clusters().values()
                 : List.of();
         return SafetyDecider.findViolations(snapshot(view, clusters), changed);
     }
 
-    /**
-     * Who requested a change, and why.
-     *
-     * @param overridden descriptions of the violations that were overridden
-     */
-    private record ChangeContext(String actor, Optional<String> reason, List<String> overridden) {}
-
-    static RoutingControlSnapshot snapshot(StateView view, Collection<ClusterState.ClusterSnapshot> clusters) {
+    static RoutingControlSnapshot snapshot(StateView view, Collection<ClusterSnapshot> clusters) {
         return new RoutingControlSnapshot(
                 view.now(),
                 view.regions().stream().map(Region::id).toList(),
@@ -281,19 +252,24 @@ public final class RoutingControlService {
     }
 
     private static void saveAndJournal(
-            StateChange change, RoutingControlId id, DesiredControl desired, ChangeContext context) {
-        String message = context.actor() + " set routing control " + id + " to " + desired.state()
+            StateChange change,
+            RoutingControlId id,
+            DesiredControl desired,
+            String actor,
+            Optional<String> reason,
+            List<String> overridden) {
+        String message = actor + " set routing control " + id + " to " + desired.state()
                 + desired.share()
                         .map(percent -> " with " + percent + "% of its traffic")
-                        .orElse("") + context.reason().map(why -> ": " + why).orElse("");
+                        .orElse("") + reason.map(why -> ": " + why).orElse("");
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("to", desired.state().name());
         desired.share().ifPresent(percent -> details.put("share", percent));
-        context.reason().ifPresent(why -> details.put("reason", why));
-        if (!context.overridden().isEmpty()) {
-            details.put("overridden", List.copyOf(context.overridden()));
+        reason.ifPresent(why -> details.put("reason", why));
+        if (!overridden.isEmpty()) {
+            details.put("overridden", List.copyOf(overridden));
         }
-        JournalEntry entry = JournalEntry.of(EventType.ROUTING_CONTROL_CHANGED, context.actor(), message)
+        JournalEntry entry = JournalEntry.of(EventType.ROUTING_CONTROL_CHANGED, actor, message)
                 .about(id.region())
                 .with(details);
         change.record(id.cluster().map(entry::about).orElse(entry));
@@ -307,8 +283,8 @@ public final class RoutingControlService {
                 stateChanges
                         ? change.now()
                         : before.map(RoutingControl::toggledAt).orElse(Instant.EPOCH),
-                context.actor(),
-                context.reason(),
+                actor,
+                reason,
                 before.map(RoutingControl::version).orElse(Revision.NONE)));
     }
 

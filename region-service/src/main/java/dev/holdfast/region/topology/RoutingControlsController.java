@@ -58,12 +58,12 @@ class RoutingControlsController {
             continue. Rejected if it violates a safety rule or leaves a cluster without a serving node.""";
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
+    private final WriteExecutor writes;
     private final RoutingControlService service;
 
-    RoutingControlsController(ClusterStateStore store, WriteExecutor writeExecutor, RoutingControlService service) {
+    RoutingControlsController(ClusterStateStore store, WriteExecutor writes, RoutingControlService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
+        this.writes = writes;
         this.service = service;
     }
 
@@ -159,7 +159,7 @@ class RoutingControlsController {
 
     private ResponseEntity<?> setControl(
             RoutingControlId id, RoutingControlRequest body, Overrides overrides, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(body),
                 change -> service.set(change, request.preconditions(), id, body, overrides));
@@ -182,7 +182,7 @@ class RoutingControlsController {
             @RequestBody RoutingControlsRequest body,
             WriteRequest request) {
         Overrides overrides = authorizeOverrides(force, override, body.reason());
-        return writeExecutor.execute(
+        return writes.execute(
                 request, Optional.of(body), change -> service.setAll(change, request.preconditions(), body, overrides));
     }
 

@@ -33,12 +33,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class SafetyRuleService {
 
-    private final DocumentProcessor documentProcessor;
-    private final TopologyChangeDescriber topologyChangeDescriber;
+    private final DocumentProcessor documents;
 
-    SafetyRuleService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
-        this.documentProcessor = documentProcessor;
-        this.topologyChangeDescriber = topologyChangeDescriber;
+    SafetyRuleService(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     /** Returns the built-in rule and all user-defined rules, sorted by ID. */
@@ -76,7 +74,7 @@ final class SafetyRuleService {
             StateChange change, Preconditions preconditions, SafetyRuleId id, SafetyRuleDeclaration declared) {
         Optional<SafetyRule> existing = find(change, id);
         preconditions.require("safety rule " + id, existing.map(SafetyRule::version));
-        Violations violations = documentProcessor.validate(declared);
+        Violations violations = documents.validate(declared);
         violations.throwIfAny();
         check(change, id, declared, violations);
         violations.throwIfAny();
@@ -96,7 +94,7 @@ final class SafetyRuleService {
             StateChange change, Preconditions preconditions, SafetyRuleId id, MasterSwitchRequest request) {
         SafetyRule rule = find(change, id).orElseThrow(() -> notFoundProblem(id));
         preconditions.require("safety rule " + id, Optional.of(rule.version()));
-        Violations violations = documentProcessor.validate(request);
+        Violations violations = documents.validate(request);
         if (rule.masterSwitch().isEmpty()) {
             violations.add("masterSwitch", "safety rule " + id + " has no master switch; add one to the rule first");
         }
@@ -113,7 +111,7 @@ final class SafetyRuleService {
         preconditions.require("safety rule " + id, Optional.of(rule.version()));
         change.record(JournalEntry.of(
                         EventType.SAFETY_RULE_DELETED, Caller.current().name(), "Safety rule " + id + " was deleted")
-                .with(documentProcessor.toFieldMap(SafetyRuleDeclaration.of(rule))));
+                .with(documents.toFieldMap(SafetyRuleDeclaration.of(rule))));
         change.delete(RegionResources.SAFETY_RULE, id);
         return ResourceResponses.noContent();
     }
@@ -121,7 +119,7 @@ final class SafetyRuleService {
     private SafetyRule saveAndJournal(
             StateChange change, Optional<SafetyRule> before, SafetyRule after, String reason) {
         Map<String, Object> changes =
-                topologyChangeDescriber.diff(before.map(SafetyRuleDeclaration::of), SafetyRuleDeclaration.of(after));
+                documents.diff(before.map(SafetyRuleDeclaration::of), SafetyRuleDeclaration.of(after));
         String message = before.isEmpty()
                 ? "Safety rule " + after.id() + " was created"
                 : "Safety rule " + after.id() + " was updated: " + DocumentDiff.describe(changes);
@@ -135,10 +133,7 @@ final class SafetyRuleService {
         if (id.equals(SafetyRule.ONE_REGION)) {
             violations.add("id", id + " is a built-in rule and cannot be changed; choose another ID");
         }
-        declared.id()
-                .filter(given -> !given.equals(id))
-                .ifPresent(given ->
-                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
+        violations.checkId(declared.id(), id);
         Set<RoutingControlId> seen = new HashSet<>();
         for (int i = 0; i < declared.controls().size(); i++) {
             RoutingControlId control = declared.controls().get(i);

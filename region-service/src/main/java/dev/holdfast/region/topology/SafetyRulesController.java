@@ -38,12 +38,12 @@ import org.springframework.web.bind.annotation.RestController;
 class SafetyRulesController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
+    private final WriteExecutor writes;
     private final SafetyRuleService service;
 
-    SafetyRulesController(ClusterStateStore store, WriteExecutor writeExecutor, SafetyRuleService service) {
+    SafetyRulesController(ClusterStateStore store, WriteExecutor writes, SafetyRuleService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
+        this.writes = writes;
         this.service = service;
     }
 
@@ -89,7 +89,7 @@ class SafetyRulesController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
     ResponseEntity<?> declare(
             @PathVariable SafetyRuleId id, @RequestBody SafetyRuleDeclaration declaration, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(declaration),
                 change -> service.declare(change, request.preconditions(), id, declaration));
@@ -112,7 +112,7 @@ class SafetyRulesController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
     ResponseEntity<?> setMasterSwitch(
             @PathVariable SafetyRuleId id, @RequestBody MasterSwitchRequest body, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(body),
                 change -> service.setMasterSwitch(change, request.preconditions(), id, body));
@@ -122,7 +122,6 @@ class SafetyRulesController {
     @Operation(operationId = "deleteSafetyRule", summary = "Delete a safety rule")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable SafetyRuleId id, WriteRequest request) {
-        return writeExecutor.execute(
-                request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
+        return writes.execute(request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
     }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Describes topology changes for the journal, as event details and as messages. */
@@ -26,35 +27,29 @@ final class TopologyChangeDescriber {
 
     private static final int MAX_LISTED_IN_MESSAGE = 5;
 
-    private final DocumentProcessor documentProcessor;
+    private final DocumentProcessor documents;
 
-    TopologyChangeDescriber(DocumentProcessor documentProcessor) {
-        this.documentProcessor = documentProcessor;
-    }
-
-    /** Returns the fields that differ. {@code before} is empty for a new resource. */
-    Map<String, Object> diff(Optional<?> before, Object after) {
-        return DocumentDiff.between(
-                before.map(documentProcessor::toFieldMap).orElse(Map.of()), documentProcessor.toFieldMap(after));
+    TopologyChangeDescriber(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     Map<String, Object> nodeChanges(Optional<Node> before, Node after) {
-        return diff(before.map(NodeMapper::toFullDeclaration), NodeMapper.toFullDeclaration(after));
+        return documents.diff(before.map(NodeMapper::toFullDeclaration), NodeMapper.toFullDeclaration(after));
     }
 
     Map<String, Object> eventDetails(ClusterId id, ClusterChangePlan plan) {
         Map<String, Object> details = new LinkedHashMap<>();
-        Map<String, Object> settings = settingsChanges(id, plan);
-        putUnlessEmpty(details, "settings", settings);
-        putUnlessEmpty(details, "added", abbreviatedIds(plan.added()));
-        putUnlessEmpty(details, "removed", abbreviatedIds(plan.removed()));
+        details.put("settings", settingsChanges(id, plan));
+        details.put("added", abbreviatedIds(plan.added()));
+        details.put("removed", abbreviatedIds(plan.removed()));
         Map<String, Object> changed = new LinkedHashMap<>();
         plan.changed().stream()
                 .limit(MAX_LISTED_IN_DETAILS)
                 .forEach(node ->
                         changed.put(node.after().id().value(), nodeChanges(Optional.of(node.before()), node.after())));
-        putUnlessEmpty(details, "changed", changed);
-        putUnlessEmpty(details, "assumedSynchronized", abbreviatedIds(plan.assumedSynchronized()));
+        details.put("changed", changed);
+        details.put("assumedSynchronized", abbreviatedIds(plan.assumedSynchronized()));
+        details.values().removeIf(value -> value.equals(Map.of()) || value.equals(List.of()));
         if (plan.changed().size() > MAX_LISTED_IN_DETAILS) {
             details.put("changedCount", plan.changed().size());
         }
@@ -93,20 +88,18 @@ final class TopologyChangeDescriber {
         if (nodes.isEmpty()) {
             return;
         }
-        String names = String.join(
-                ", ",
-                nodes.stream()
-                        .limit(MAX_LISTED_IN_MESSAGE)
-                        .map(node -> node.id().value())
-                        .toList());
+        String names = nodes.stream()
+                .limit(MAX_LISTED_IN_MESSAGE)
+                .map(node -> node.id().value())
+                .collect(Collectors.joining(", "));
         parts.add(nodes.size() + (nodes.size() == 1 ? " node " : " nodes ") + verb + " (" + names
                 + (nodes.size() > MAX_LISTED_IN_MESSAGE ? ", …)" : ")"));
     }
 
     /** Reports that a secret was replaced, but never its value. */
     private Map<String, Object> settingsChanges(ClusterId id, ClusterChangePlan plan) {
-        Map<String, Object> changes = new LinkedHashMap<>(
-                diff(plan.before().map(before -> toDeclaration(id, before)), toDeclaration(id, plan.settings())));
+        Map<String, Object> changes = new LinkedHashMap<>(documents.diff(
+                plan.before().map(before -> toDeclaration(id, before)), toDeclaration(id, plan.settings())));
         Map<String, String> before =
                 plan.before().map(TopologyChangeDescriber::secrets).orElse(Map.of());
         secrets(plan.settings()).forEach((path, secret) -> {
@@ -135,17 +128,5 @@ final class TopologyChangeDescriber {
 
     private static ClusterDeclaration toDeclaration(ClusterId id, ClusterSettings settings) {
         return ClusterDeclaration.of(id, settings, List.of());
-    }
-
-    private static void putUnlessEmpty(Map<String, Object> details, String name, Map<String, Object> value) {
-        if (!value.isEmpty()) {
-            details.put(name, value);
-        }
-    }
-
-    private static void putUnlessEmpty(Map<String, Object> details, String name, List<String> value) {
-        if (!value.isEmpty()) {
-            details.put(name, value);
-        }
     }
 }

@@ -11,7 +11,6 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
@@ -37,12 +36,12 @@ import org.springframework.web.bind.annotation.RestController;
 class TrafficController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
+    private final WriteExecutor writes;
     private final ClusterTrafficService service;
 
-    TrafficController(ClusterStateStore store, WriteExecutor writeExecutor, ClusterTrafficService service) {
+    TrafficController(ClusterStateStore store, WriteExecutor writes, ClusterTrafficService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
+        this.writes = writes;
         this.service = service;
     }
 
@@ -54,11 +53,11 @@ class TrafficController {
         return store.<ResponseEntity<Fault>>read(view -> {
             ClusterService.require(view, id);
             Optional<ClusterTraffic> traffic = view.traffic(id);
-            ResponseEntity.BodyBuilder response = ResponseEntity.status(
-                    traffic.flatMap(known -> activeFault(known, view)).isPresent() ? 200 : 204);
+            Optional<Fault> active = traffic.flatMap(ClusterTraffic::fault)
+                    .filter(fault -> view.now().isBefore(fault.until()));
+            ResponseEntity.BodyBuilder response = ResponseEntity.status(active.isPresent() ? 200 : 204);
             traffic.ifPresent(known -> response.eTag(VersionTag.of(known.version())));
-            return response.body(
-                    traffic.flatMap(known -> activeFault(known, view)).orElse(null));
+            return response.body(active.orElse(null));
         });
     }
 
@@ -77,7 +76,7 @@ class TrafficController {
             description = "The active fault",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = Fault.class)))
     ResponseEntity<?> injectFault(@PathVariable ClusterId id, @RequestBody FaultRequest body, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request, Optional.of(body), change -> service.injectFault(change, request.preconditions(), id, body));
     }
 
@@ -85,7 +84,7 @@ class TrafficController {
     @Operation(operationId = "removeInjectedFault", summary = "Remove the injected fault")
     @ApiResponse(responseCode = "204", description = "Removed", content = @Content)
     ResponseEntity<?> removeFault(@PathVariable ClusterId id, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request, Optional.empty(), change -> service.removeFault(change, request.preconditions(), id));
     }
 
@@ -94,11 +93,7 @@ class TrafficController {
             Gateways usually purge within a second. Stale responses for `staleIfError` are removed too.""")
     @ApiResponse(responseCode = "204", description = "Purge requested", content = @Content)
     ResponseEntity<?> purgeCache(@PathVariable ClusterId id, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request, Optional.empty(), change -> service.purgeCache(change, request.preconditions(), id));
-    }
-
-    private static Optional<Fault> activeFault(ClusterTraffic traffic, StateView view) {
-        return traffic.fault().filter(fault -> view.now().isBefore(fault.until()));
     }
 }

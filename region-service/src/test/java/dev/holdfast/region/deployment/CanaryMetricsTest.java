@@ -55,9 +55,11 @@ class CanaryMetricsTest {
                 2,
                 new Release(
                         "2",
-                        new Artifact(URI.create("http://artifacts.example/shop.jar"), "0".repeat(64)),
+                        Optional.of(new Artifact(URI.create("http://artifacts.example/shop.jar"), "0".repeat(64))),
                         List.of("run"),
-                        Map.of()),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty()),
                 RolloutPlan.DEFAULT,
                 DeploymentState.RUNNING,
                 Map.of(

@@ -84,11 +84,10 @@ class WorkloadReconcilerTest {
                         "replica-" + idSequence.incrementAndGet(),
                         this::nanos,
                         new SimpleMeterRegistry()),
-                new WorkloadReconciler.Dependencies(
-                        new HostDeployer(agents::clientFor, Runnable::run, this::nanos, LOST_AFTER),
-                        new KubernetesDeployer(Map.of(), Runnable::run, this::nanos),
-                        gateways,
-                        () -> traffic),
+                new HostDeployer(agents::clientFor, Runnable::run, this::nanos, LOST_AFTER),
+                new KubernetesDeployer(Map.of(), Runnable::run, this::nanos),
+                gateways,
+                () -> traffic,
                 () -> "i" + idSequence.incrementAndGet(),
                 TICK);
     }
@@ -134,7 +133,8 @@ class WorkloadReconcilerTest {
                             new ApplicationSettings(
                                     Map.of(
                                             NORTH,
-                                            new ApplicationSettings.RegionSettings(NODES, Map.of("LEVEL", "debug"))),
+                                            new ApplicationSettings.RegionSettings(
+                                                    NODES, Map.of("LEVEL", "debug"), Optional.empty(), Resources.NONE)),
                                     RolloutPlan.DEFAULT,
                                     Duration.ofSeconds(5)),
                             Revision.NONE));
@@ -155,9 +155,11 @@ class WorkloadReconcilerTest {
                             number,
                             new Release(
                                     "1." + number,
-                                    new Artifact(URI.create("http://files/shop"), "a".repeat(64)),
+                                    Optional.of(new Artifact(URI.create("http://files/shop"), "a".repeat(64))),
                                     List.of("{artifact}"),
-                                    Map.of("LEVEL", "info", "VERSION", "1." + number)),
+                                    Map.of("LEVEL", "info", "VERSION", "1." + number),
+                                    Optional.empty(),
+                                    Optional.empty()),
                             RolloutPlan.DEFAULT,
                             DeploymentState.RUNNING,
                             Map.of(
@@ -353,7 +355,7 @@ class WorkloadReconcilerTest {
                     .transitionTo(Rollout.Phase.ROLLED_BACK, change.now());
             return change.put(
                     RegionResources.DEPLOYMENT,
-                    second.with(Map.of(new RegionId("south"), rolledBack))
+                    second.withRegions(Map.of(new RegionId("south"), rolledBack))
                             .transitionTo(DeploymentState.FAILED, Optional.of("simulated failure"), change.now()));
         });
 

@@ -9,7 +9,6 @@ import static dev.holdfast.region.store.RegionResources.APPLICATION;
 import static dev.holdfast.region.store.RegionResources.DEPLOYMENT;
 import static dev.holdfast.region.store.RegionResources.EVACUATION;
 import static dev.holdfast.region.store.RegionResources.HOST;
-import static dev.holdfast.region.store.RegionResources.INSTANCE;
 import static dev.holdfast.region.store.RegionResources.POD_SET;
 import static dev.holdfast.region.store.RegionResources.SAFETY_RULE;
 import static dev.holdfast.region.store.RegionResources.SCALE;
@@ -42,6 +41,7 @@ import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
+import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Scale;
@@ -76,8 +76,8 @@ class RegionResourcesTest {
 
     @Test
     void formatsAreUnchanged() {
-        for (ResourceType<?> type :
-                List.of(SAFETY_RULE, EVACUATION, HOST, APPLICATION, DEPLOYMENT, SCALE, INSTANCE, POD_SET)) {
+        for (ResourceType<?> type : List.of(
+                SAFETY_RULE, EVACUATION, HOST, APPLICATION, DEPLOYMENT, SCALE, RegionResources.INSTANCE, POD_SET)) {
             StoredFormat.verify(type.kind(), type.javaType());
         }
     }
@@ -135,10 +135,10 @@ class RegionResourcesTest {
         Instance stopping = putInstances(first.transitionTo(Instance.State.STOPPING, SOME_TIME));
         assertThat(list(view -> Workloads.instancesOf(view, SHOP))).containsExactly(stopping);
         change(change -> {
-            change.delete(INSTANCE, first.node());
+            change.delete(RegionResources.INSTANCE, first.node());
             Workloads.deleteHost(change, box.id());
         });
-        assertThat(list(view -> view.resources(INSTANCE))).isEmpty();
+        assertThat(list(view -> view.resources(RegionResources.INSTANCE))).isEmpty();
         assertThat(list(view -> view.resources(HOST))).isEmpty();
     }
 
@@ -239,7 +239,10 @@ class RegionResourcesTest {
         return new Application(
                 SHOP,
                 new ApplicationSettings(
-                        Map.of(NORTH, new ApplicationSettings.RegionSettings(2, Map.of("LEVEL", "info"))),
+                        Map.of(
+                                NORTH,
+                                new ApplicationSettings.RegionSettings(
+                                        2, Map.of("LEVEL", "info"), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,
                         Duration.ofSeconds(30)),
                 Revision.NONE);
@@ -251,9 +254,11 @@ class RegionResourcesTest {
                 number,
                 new Release(
                         "1." + number,
-                        new Artifact(URI.create("https://files.example/shop.jar"), "a".repeat(64)),
+                        Optional.of(new Artifact(URI.create("https://files.example/shop.jar"), "a".repeat(64))),
                         List.of("java", "-jar", "{artifact}"),
-                        Map.of()),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty()),
                 RolloutPlan.DEFAULT,
                 DeploymentState.RUNNING,
                 Map.of(NORTH, Rollout.waiting(Optional.of(1L), SOME_TIME)),

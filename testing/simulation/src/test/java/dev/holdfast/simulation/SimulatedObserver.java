@@ -13,6 +13,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -58,7 +59,7 @@ final class SimulatedObserver implements OpinionListener {
 
         ProbeSlot(SimulatedNode node, Endpoint address) {
             this.node = node;
-            this.target = new CheckTarget(node.id, new ClusterId("orders"), address, CHECK);
+            this.target = new CheckTarget(node.id, new ClusterId("orders"), address, CHECK, NodeTls.DEFAULT);
         }
     }
 

@@ -30,10 +30,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class ApplicationService {
 
-    private final DocumentProcessor documentProcessor;
+    private final DocumentProcessor documents;
 
-    ApplicationService(DocumentProcessor documentProcessor) {
-        this.documentProcessor = documentProcessor;
+    ApplicationService(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     static Application require(StateView view, ClusterId id) {
@@ -57,7 +57,7 @@ final class ApplicationService {
             StateChange change, Preconditions preconditions, ClusterId id, ApplicationSettings declared) {
         Optional<Application> existing = change.resource(RegionResources.APPLICATION, id);
         preconditions.require("application " + id, existing.map(Application::version));
-        Violations violations = documentProcessor.validate(declared);
+        Violations violations = documents.validate(declared);
         violations.throwIfAny();
         Cluster cluster = change.cluster(id)
                 .orElseThrow(() -> new ProblemException(
@@ -79,11 +79,7 @@ final class ApplicationService {
     }
 
     private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {
-        Map<String, Object> changes = DocumentDiff.between(
-                before.map(Application::settings)
-                        .map(documentProcessor::toFieldMap)
-                        .orElse(Map.of()),
-                documentProcessor.toFieldMap(after.settings()));
+        Map<String, Object> changes = documents.diff(before.map(Application::settings), after.settings());
         String message = before.isEmpty()
                 ? "Application " + after.cluster() + " was created"
                 : "Application " + after.cluster() + " was updated: " + DocumentDiff.describe(changes);
@@ -98,11 +94,10 @@ final class ApplicationService {
         Application application = require(change, id);
         preconditions.require("application " + id, Optional.of(application.version()));
         int instances = Workloads.instancesOf(change, id).size();
-        change.record(JournalEntry.of(
-                        EventType.APPLICATION_DELETED,
-                        Caller.current().name(),
-                        "Application " + id + " was deleted; stopping its " + instances + " instances")
-                .about(id));
+        String message = "Application " + id + " was deleted; stopping its " + instances + " instances";
+        change.record(
+                JournalEntry.of(EventType.APPLICATION_DELETED, Caller.current().name(), message)
+                        .about(id));
         change.delete(RegionResources.APPLICATION, id);
         return ResourceResponses.noContent();
     }

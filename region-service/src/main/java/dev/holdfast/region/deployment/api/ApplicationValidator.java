@@ -28,11 +28,7 @@ public final class ApplicationValidator {
     /** Deployment and instance IDs start with the application ID and must also be valid DNS labels. */
     private static final int MAX_ID_LENGTH = 45;
 
-    /**
-     * Validates an application declaration.
-     *
-     * @param regions all declared regions
-     */
+    /** Validates an application declaration; {@code regions} are all declared regions. */
     public static void check(
             ClusterId id,
             ApplicationSettings declared,
@@ -121,11 +117,7 @@ public final class ApplicationValidator {
         }
     }
 
-    /**
-     * Validates a rollout plan.
-     *
-     * @param field path of the plan in the document
-     */
+    /** Validates a rollout plan; {@code field} is its path in the document. */
     public static void check(String field, RolloutPlan plan, ApplicationSettings application, Violations violations) {
         checkWaves(field + ".waves", plan.waves(), application, violations);
         Strategy strategy = plan.strategy();

@@ -43,18 +43,15 @@ import org.springframework.web.bind.annotation.RestController;
 class ApplicationsController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
-    private final ApplicationService applicationService;
+    private final WriteExecutor writes;
+    private final ApplicationService service;
     private final InstanceOutputReader output;
 
     ApplicationsController(
-            ClusterStateStore store,
-            WriteExecutor writeExecutor,
-            ApplicationService applicationService,
-            InstanceOutputReader output) {
+            ClusterStateStore store, WriteExecutor writes, ApplicationService service, InstanceOutputReader output) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
-        this.applicationService = applicationService;
+        this.writes = writes;
+        this.service = service;
         this.output = output;
     }
 
@@ -69,11 +66,7 @@ class ApplicationsController {
                     application -> application.cluster().value(),
                     after.map(ClusterId::value),
                     limit);
-            return new Page<>(
-                    page.items().stream()
-                            .map(application -> ApplicationService.toView(view, application))
-                            .toList(),
-                    page.next());
+            return Pagination.map(page, application -> ApplicationService.toView(view, application));
         });
     }
 
@@ -117,10 +110,10 @@ class ApplicationsController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
     ResponseEntity<?> declare(
             @PathVariable ClusterId id, @RequestBody ApplicationSettings declaration, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(declaration),
-                change -> applicationService.declare(change, request.preconditions(), id, declaration));
+                change -> service.declare(change, request.preconditions(), id, declaration));
     }
 
     @DeleteMapping("/{id}")
@@ -130,7 +123,6 @@ class ApplicationsController {
             description = "Stops its instances. The cluster is not deleted.")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
-        return writeExecutor.execute(
-                request, Optional.empty(), change -> applicationService.delete(change, request.preconditions(), id));
+        return writes.execute(request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
     }
 }

@@ -39,9 +39,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -49,11 +47,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class DeploymentService {
 
-    private final DocumentProcessor documentProcessor;
+    private final DocumentProcessor documents;
     private final KubernetesDeployer kubernetes;
 
-    DeploymentService(DocumentProcessor documentProcessor, KubernetesDeployer kubernetes) {
-        this.documentProcessor = documentProcessor;
+    DeploymentService(DocumentProcessor documents, KubernetesDeployer kubernetes) {
+        this.documents = documents;
         this.kubernetes = kubernetes;
     }
 
@@ -77,7 +75,7 @@ final class DeploymentService {
     }
 
     ResponseEntity<?> start(StateChange change, DeploymentRequest request) {
-        Violations violations = documentProcessor.validate(request);
+        Violations violations = documents.validate(request);
         violations.throwIfAny();
         Application application = ApplicationService.require(change, request.application());
         Optional<Deployment> newest = Workloads.latestDeployment(change, application.cluster());
@@ -105,40 +103,32 @@ final class DeploymentService {
                 Optional.empty(),
                 Optional.empty(),
                 Revision.NONE);
-        change.record(JournalEntry.of(
-                        EventType.DEPLOYMENT_STARTED,
-                        started.startedBy(),
-                        "Started deployment " + started.id() + " of version "
-                                + started.release().version() + " to regions "
-                                + started.regions().keySet().stream().sorted().toList())
+        String message = "Started deployment " + started.id() + " of version "
+                + started.release().version() + " to regions "
+                + new TreeSet<>(started.regions().keySet());
+        change.record(JournalEntry.of(EventType.DEPLOYMENT_STARTED, started.startedBy(), message)
                 .about(started.application())
                 .with(Map.of(
-                        "release",
-                        documentProcessor.toFieldMap(started.release()),
-                        "rollout",
-                        documentProcessor.toFieldMap(plan))));
+                        "release", documents.toFieldMap(started.release()), "rollout", documents.toFieldMap(plan))));
         return acceptedResponse(change.put(RegionResources.DEPLOYMENT, started));
     }
 
-    /**
-     * Returns a number above that of every running release, including those of a deleted application with the same ID.
-     */
+    /** Exceeds every running release, including those of a deleted application with the same ID. */
     private static long nextNumber(StateView view, ClusterId application, Optional<Deployment> newest) {
-        return 1
-                + Stream.of(
-                                newest.stream().map(Deployment::number),
-                                Workloads.instancesOf(view, application).stream()
-                                        .map(Instance::release),
-                                Workloads.podSetsOf(view, application).stream().map(PodSet::release))
-                        .flatMap(Function.identity())
-                        .max(Comparator.naturalOrder())
-                        .orElse(0L);
+        long highest = newest.map(Deployment::number).orElse(0L);
+        for (Instance instance : Workloads.instancesOf(view, application)) {
+            highest = Math.max(highest, instance.release());
+        }
+        for (PodSet pods : Workloads.podSetsOf(view, application)) {
+            highest = Math.max(highest, pods.release());
+        }
+        return highest + 1;
     }
 
     private static void rejectConcurrentDeployment(Deployment running) {
         throw new ProblemException(
                 ProblemCode.DEPLOYMENT_IN_PROGRESS,
-                ("Deployment %s is %s; wait for it to finish, or abort it " + "with POST /api/v1/deployments/%s/abort.")
+                "Deployment %s is %s; wait for it to finish, or abort it with POST /api/v1/deployments/%s/abort."
                         .formatted(running.id(), running.state(), running.id()));
     }
 
@@ -201,14 +191,14 @@ final class DeploymentService {
                             + "earlier deployment whose release is reused)");
             return Optional.empty();
         }
-        return request.release()
-                .or(() -> request.redeploy().flatMap(id -> {
-                    Deployment earlier = require(view, id);
-                    if (!earlier.application().equals(request.application())) {
-                        violations.add("redeploy", "deployment " + id + " belongs to another application");
-                    }
-                    return Optional.of(earlier.release());
-                }));
+        if (request.release().isPresent()) {
+            return request.release();
+        }
+        Deployment earlier = require(view, request.redeploy().get());
+        if (!earlier.application().equals(request.application())) {
+            violations.add("redeploy", "deployment " + request.redeploy().get() + " belongs to another application");
+        }
+        return Optional.of(earlier.release());
     }
 
     /**
@@ -251,7 +241,7 @@ final class DeploymentService {
             DeploymentActionRequest request) {
         Deployment deployment = require(change, id);
         preconditions.require("deployment " + id, Optional.of(deployment.version()));
-        documentProcessor.validate(request).throwIfAny();
+        documents.validate(request).throwIfAny();
         String caller = Caller.current().name();
         String verb = action.name().toLowerCase(Locale.ROOT);
         String why = verb + " requested by " + caller

@@ -41,13 +41,13 @@ import org.springframework.web.bind.annotation.RestController;
 class DeploymentsController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
-    private final DeploymentService deploymentService;
+    private final WriteExecutor writes;
+    private final DeploymentService service;
 
-    DeploymentsController(ClusterStateStore store, WriteExecutor writeExecutor, DeploymentService deploymentService) {
+    DeploymentsController(ClusterStateStore store, WriteExecutor writes, DeploymentService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
-        this.deploymentService = deploymentService;
+        this.writes = writes;
+        this.service = service;
     }
 
     @GetMapping
@@ -67,11 +67,7 @@ class DeploymentsController {
         }
         List<DeploymentView> found =
                 store.read(view -> DeploymentService.listFor(view, application.get(), after, limit + 1));
-        return found.size() <= limit
-                ? new Page<>(found, Optional.empty())
-                : new Page<>(
-                        found.subList(0, limit),
-                        Optional.of(found.get(limit - 1).id().value()));
+        return Pagination.page(found, deployment -> deployment.id().value(), Optional.empty(), limit);
     }
 
     @GetMapping("/{id}")
@@ -95,7 +91,7 @@ class DeploymentsController {
             description = "Started",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> start(@RequestBody DeploymentRequest body, WriteRequest request) {
-        return writeExecutor.execute(request, Optional.of(body), change -> deploymentService.start(change, body));
+        return writes.execute(request, Optional.of(body), change -> service.start(change, body));
     }
 
     @PostMapping(path = "/{id}/pause", consumes = JSON, produces = JSON)
@@ -153,9 +149,9 @@ class DeploymentsController {
 
     private ResponseEntity<?> applyAction(
             DeploymentId id, DeploymentAction action, DeploymentActionRequest body, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(body),
-                change -> deploymentService.applyAction(change, request.preconditions(), id, action, body));
+                change -> service.applyAction(change, request.preconditions(), id, action, body));
     }
 }

@@ -4,6 +4,8 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
@@ -29,10 +31,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class HostService {
 
-    private final DocumentProcessor documentProcessor;
+    private final DocumentProcessor documents;
 
-    HostService(DocumentProcessor documentProcessor) {
-        this.documentProcessor = documentProcessor;
+    HostService(DocumentProcessor documents) {
+        this.documents = documents;
     }
 
     static List<HostView> listViews(StateView view) {
@@ -58,7 +60,7 @@ final class HostService {
     ResponseEntity<?> declare(StateChange change, Preconditions preconditions, HostId id, HostDeclaration declared) {
         Optional<Host> existing = change.resource(RegionResources.HOST, id);
         preconditions.require("host " + id, existing.map(Host::version));
-        Violations violations = documentProcessor.validate(declared);
+        Violations violations = documents.validate(declared);
         violations.throwIfAny();
         List<Instance> instances = instancesOn(id, change.resources(RegionResources.INSTANCE));
         HostValidator.check(id, declared, change.region(declared.region()), existing, instances, violations);
@@ -77,11 +79,7 @@ final class HostService {
     }
 
     private Host saveAndJournal(StateChange change, Optional<Host> before, Host after) {
-        Map<String, Object> changes = DocumentDiff.between(
-                before.map(HostDeclaration::of)
-                        .map(documentProcessor::toFieldMap)
-                        .orElse(Map.of()),
-                documentProcessor.toFieldMap(HostDeclaration.of(after)));
+        Map<String, Object> changes = documents.diff(before.map(HostDeclaration::of), HostDeclaration.of(after));
         String message = before.isEmpty()
                 ? "Host " + after.id() + " was created"
                 : "Host " + after.id() + " was updated: " + DocumentDiff.describe(changes);
@@ -92,10 +90,8 @@ final class HostService {
     }
 
     /**
-     * Deletes a host.
-     *
-     * @param forceReason the reason for not waiting until the agent confirms that its instances have stopped; present only if
-     *     the caller is authorized to force this
+     * @param forceReason the reason for not waiting until the agent confirms that its instances have stopped; present
+     *     only if the caller is authorized to force this
      */
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, HostId id, Optional<String> forceReason) {
         Host host = require(change, id);
@@ -121,26 +117,21 @@ final class HostService {
                             + " instances have stopped; if it is permanently lost, have an "
                             + "administrator retry with force=true and a reason.");
         }
-        instances.stream()
-                .map(Instance::application)
-                .distinct()
-                .forEach(application -> change.record(JournalEntry.of(
-                                EventType.INSTANCES_CHANGED,
-                                Caller.current().name(),
-                                "Removed the instances of application " + application + " on deleted host " + id)
-                        .about(application)));
-        change.record(JournalEntry.of(
-                        EventType.HOST_DELETED,
-                        Caller.current().name(),
-                        "Host " + id + " was deleted"
-                                + forceReason.map(why -> ": " + why).orElse(""))
+        String caller = Caller.current().name();
+        for (ClusterId application :
+                instances.stream().map(Instance::application).distinct().toList()) {
+            String removal = "Removed the instances of application " + application + " on deleted host " + id;
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, caller, removal)
+                    .about(application));
+        }
+        List<NodeId> nodes = instances.stream().map(Instance::node).toList();
+        String message = "Host " + id + " was deleted"
+                + forceReason.map(why -> ": " + why).orElse("");
+        change.record(JournalEntry.of(EventType.HOST_DELETED, caller, message)
                 .about(host.region())
                 .with(Map.of(
-                        "removedInstances",
-                        instances.stream()
-                                .map(instance -> instance.node().value())
-                                .toList())));
-        change.deleteNodes(instances.stream().map(Instance::node).toList());
+                        "removedInstances", nodes.stream().map(NodeId::value).toList())));
+        change.deleteNodes(nodes);
         instances.forEach(instance -> change.delete(RegionResources.INSTANCE, instance.node()));
         Workloads.deleteHost(change, id);
         return ResourceResponses.noContent();

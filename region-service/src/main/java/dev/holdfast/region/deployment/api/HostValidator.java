@@ -16,13 +16,7 @@ public final class HostValidator {
 
     private HostValidator() {}
 
-    /**
-     * Validates a host declaration.
-     *
-     * @param region the region that the declaration references, if it exists
-     * @param existing the stored host, if any
-     * @param instances the instances on the host
-     */
+    /** Validates a declaration against its region, the stored host and the instances on that host. */
     public static void check(
             HostId id,
             HostDeclaration declared,
@@ -30,10 +24,7 @@ public final class HostValidator {
             Optional<Host> existing,
             List<Instance> instances,
             Violations violations) {
-        declared.id()
-                .filter(given -> !given.equals(id))
-                .ifPresent(given ->
-                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
+        violations.checkId(declared.id(), id);
         if (region.isEmpty()) {
             violations.add("region", "region " + declared.region() + " is not declared");
         } else if (!region.get().zones().contains(declared.zone())) {

@@ -40,13 +40,13 @@ import org.springframework.web.bind.annotation.RestController;
 class HostsController {
 
     private final ClusterStateStore store;
-    private final WriteExecutor writeExecutor;
-    private final HostService hostService;
+    private final WriteExecutor writes;
+    private final HostService service;
 
-    HostsController(ClusterStateStore store, WriteExecutor writeExecutor, HostService hostService) {
+    HostsController(ClusterStateStore store, WriteExecutor writes, HostService service) {
         this.store = store;
-        this.writeExecutor = writeExecutor;
-        this.hostService = hostService;
+        this.writes = writes;
+        this.service = service;
     }
 
     @GetMapping
@@ -85,10 +85,10 @@ class HostsController {
             description = "The new host",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
     ResponseEntity<?> declare(@PathVariable HostId id, @RequestBody HostDeclaration declaration, WriteRequest request) {
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.of(declaration),
-                change -> hostService.declare(change, request.preconditions(), id, declaration));
+                change -> service.declare(change, request.preconditions(), id, declaration));
     }
 
     @DeleteMapping("/{id}")
@@ -106,9 +106,9 @@ class HostsController {
         if (force) {
             SafetyOverride.requireAllowed(reason);
         }
-        return writeExecutor.execute(
+        return writes.execute(
                 request,
                 Optional.empty(),
-                change -> hostService.delete(change, request.preconditions(), id, reason.filter(_ -> force)));
+                change -> service.delete(change, request.preconditions(), id, reason.filter(_ -> force)));
     }
 }

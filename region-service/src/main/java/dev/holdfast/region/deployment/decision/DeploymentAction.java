@@ -1,75 +1,49 @@
 package dev.holdfast.region.deployment.decision;
 
-import dev.holdfast.model.id.RegionId;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Rollout;
 import java.time.Instant;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Operator actions on an unfinished deployment. */
 public enum DeploymentAction {
     /** Holds the deployment at its current progress. Lost instances are still replaced. */
-    PAUSE {
-        @Override
-        Deployment transition(Deployment deployment, String reason, Instant now) {
-            return deployment.transitionTo(DeploymentState.PAUSED, Optional.of(reason), now);
-        }
-    },
+    PAUSE,
     /** Continues after a pause or a region failure. Hold times and scale-down delays restart. */
-    RESUME {
-        @Override
-        Deployment transition(Deployment deployment, String reason, Instant now) {
-            Map<RegionId, Rollout> resumedRollouts = new HashMap<>();
-            deployment.regions().forEach((region, rollout) -> resumedRollouts.put(region, restartPhase(rollout, now)));
-            return deployment.with(resumedRollouts).transitionTo(DeploymentState.RUNNING, Optional.empty(), now);
-        }
-    },
+    RESUME,
     /** Ends the current hold or scale-down delay in every region. */
-    PROMOTE {
-        @Override
-        Deployment transition(Deployment deployment, String reason, Instant now) {
-            Map<RegionId, Rollout> promoted = new HashMap<>();
-            deployment.regions().forEach((region, rollout) -> promoted.put(region, rollout.promote()));
-            return deployment.with(promoted);
-        }
-    },
+    PROMOTE,
     /** Rolls every region back to its previous release. Idempotent. */
-    ABORT {
-        @Override
-        Deployment transition(Deployment deployment, String reason, Instant now) {
-            return deployment.state() == DeploymentState.ROLLING_BACK
-                    ? deployment
-                    : DeploymentDecider.rollBack(deployment, reason, now);
-        }
-    };
+    ABORT;
 
-    /**
-     * Returns the updated deployment, or empty if its state does not allow this action.
-     *
-     * @param reason who requested the action, and why
-     */
+    /** Returns the updated deployment, or empty if its state does not allow this action. */
     public Optional<Deployment> apply(Deployment deployment, String reason, Instant now) {
-        return allowedStates().contains(deployment.state())
-                ? Optional.of(transition(deployment, reason, now))
-                : Optional.empty();
+        return isAllowedIn(deployment.state()) ? Optional.of(transition(deployment, reason, now)) : Optional.empty();
     }
 
-    private Set<DeploymentState> allowedStates() {
+    private boolean isAllowedIn(DeploymentState state) {
         return switch (this) {
-            case PAUSE, PROMOTE -> EnumSet.of(DeploymentState.RUNNING);
-            case RESUME -> EnumSet.of(DeploymentState.PAUSED, DeploymentState.HALTED);
-            case ABORT ->
-                EnumSet.complementOf(
-                        EnumSet.of(DeploymentState.SUCCEEDED, DeploymentState.FAILED, DeploymentState.ABORTED));
+            case PAUSE, PROMOTE -> state == DeploymentState.RUNNING;
+            case RESUME -> state == DeploymentState.PAUSED || state == DeploymentState.HALTED;
+            case ABORT -> !state.isFinal();
         };
     }
 
-    abstract Deployment transition(Deployment deployment, String reason, Instant now);
+    private Deployment transition(Deployment deployment, String reason, Instant now) {
+        return switch (this) {
+            case PAUSE -> deployment.transitionTo(DeploymentState.PAUSED, Optional.of(reason), now);
+            case RESUME ->
+                deployment
+                        .mapRollouts(rollout -> restartPhase(rollout, now))
+                        .transitionTo(DeploymentState.RUNNING, Optional.empty(), now);
+            case PROMOTE -> deployment.mapRollouts(rollout -> rollout.withPromoted(true));
+            case ABORT ->
+                deployment.state() == DeploymentState.ROLLING_BACK
+                        ? deployment
+                        : DeploymentDecider.rollBack(deployment, reason, now);
+        };
+    }
 
     private static Rollout restartPhase(Rollout rollout, Instant now) {
         return switch (rollout.phase()) {

@@ -2,9 +2,11 @@ package dev.holdfast.region.deployment.decision;
 
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.deployment.decision.DeploymentSnapshot.RegionState;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.deployment.model.Rollout.Phase;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +55,7 @@ public final class DeploymentDecider {
         if (deployment.state() == DeploymentState.RUNNING) {
             regionsToStart(snapshot)
                     .forEach(region -> rollouts.computeIfPresent(
-                            region, (_, rollout) -> rollout.transitionTo(Rollout.Phase.DEPLOYING, snapshot.now())));
+                            region, (_, rollout) -> rollout.transitionTo(Phase.DEPLOYING, snapshot.now())));
         }
         Map<RegionId, Map<Long, Integer>> create = new HashMap<>();
         List<NodeId> remove = new ArrayList<>();
@@ -72,7 +74,7 @@ public final class DeploymentDecider {
             weights.putAll(TrafficWeights.compute(decision.next(), region));
         });
         return new Decision(
-                resolveState(snapshot, deployment.with(rollouts), newFailure(deployment, rollouts)),
+                resolveState(snapshot, deployment.withRegions(rollouts), newFailure(deployment, rollouts)),
                 create,
                 remove,
                 weights);
@@ -86,8 +88,7 @@ public final class DeploymentDecider {
     }
 
     private static RegionRolloutSnapshot regionSnapshot(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        DeploymentSnapshot.RegionState regional =
-                snapshot.regions().getOrDefault(id, new DeploymentSnapshot.RegionState(0, List.of(), Map.of()));
+        RegionState regional = snapshot.regions().getOrDefault(id, new RegionState(0, List.of(), Map.of()));
         return new RegionRolloutSnapshot(
                 snapshot.now(),
                 snapshot.deployment().plan(),
@@ -99,10 +100,7 @@ public final class DeploymentDecider {
                 regional.releaseStats());
     }
 
-    /**
-     * Returns the regions of the first wave that has not started, provided that all earlier waves have completed their
-     * bake time.
-     */
+    /** Returns the regions of the first waiting wave, once all earlier waves have completed their bake time. */
     private static List<RegionId> regionsToStart(DeploymentSnapshot snapshot) {
         Map<RegionId, Rollout> rollouts = snapshot.deployment().regions();
         for (List<RegionId> planned : regionWaves(snapshot.deployment())) {
@@ -110,7 +108,7 @@ public final class DeploymentDecider {
                     .filter(region -> !isIdle(snapshot, region, requireRollout(rollouts, region)))
                     .toList();
             List<RegionId> waiting = wave.stream()
-                    .filter(region -> requireRollout(rollouts, region).phase() == Rollout.Phase.WAITING)
+                    .filter(region -> requireRollout(rollouts, region).phase() == Phase.WAITING)
                     .toList();
             if (!waiting.isEmpty()) {
                 return waiting;
@@ -132,13 +130,13 @@ public final class DeploymentDecider {
      * succeeded elsewhere.
      */
     private static boolean isIdle(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        return rollout.phase() == Rollout.Phase.WAITING
+        return rollout.phase() == Phase.WAITING
                 && regionSnapshot(snapshot, id, rollout).nodes() == 0;
     }
 
     /** A rolled-back region does not block later waves, because the failure policy was applied when it failed. */
     private static boolean hasBaked(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        if (rollout.phase() == Rollout.Phase.ROLLING_BACK || rollout.phase() == Rollout.Phase.ROLLED_BACK) {
+        if (rollout.phase() == Phase.ROLLING_BACK || rollout.phase() == Phase.ROLLED_BACK) {
             return true;
         }
         RegionRolloutSnapshot region = regionSnapshot(snapshot, id, rollout);
@@ -185,17 +183,14 @@ public final class DeploymentDecider {
         if (rollouts.isEmpty() || !rollouts.stream().allMatch(Rollout::hasEnded)) {
             return next;
         }
-        boolean succeeded = rollouts.stream().allMatch(rollout -> rollout.phase() == Rollout.Phase.DONE);
-        Map<RegionId, Rollout> all = new HashMap<>(next.regions());
-        all.replaceAll((_, rollout) -> rollout.hasEnded()
-                ? rollout
-                : rollout.transitionTo(succeeded ? Rollout.Phase.DONE : Rollout.Phase.ROLLED_BACK, now));
+        boolean succeeded = rollouts.stream().allMatch(rollout -> rollout.phase() == Phase.DONE);
+        Phase end = succeeded ? Phase.DONE : Phase.ROLLED_BACK;
+        Deployment ended = next.mapRollouts(rollout -> rollout.hasEnded() ? rollout : rollout.transitionTo(end, now));
         if (succeeded) {
-            return next.with(all).transitionTo(DeploymentState.SUCCEEDED, Optional.empty(), now);
+            return ended.transitionTo(DeploymentState.SUCCEEDED, Optional.empty(), now);
         }
         boolean failed = rollouts.stream().anyMatch(rollout -> rollout.failure().isPresent());
-        return next.with(all)
-                .transitionTo(failed ? DeploymentState.FAILED : DeploymentState.ABORTED, next.outcome(), now);
+        return ended.transitionTo(failed ? DeploymentState.FAILED : DeploymentState.ABORTED, next.outcome(), now);
     }
 
     private static Deployment applyFailurePolicy(Deployment deployment, String reason, Instant now) {
@@ -211,10 +206,8 @@ public final class DeploymentDecider {
 
     /** Starts rolling every region back to its previous release. */
     static Deployment rollBack(Deployment deployment, String reason, Instant now) {
-        Map<RegionId, Rollout> rolledBack = new HashMap<>();
-        deployment
-                .regions()
-                .forEach((region, rollout) -> rolledBack.put(region, rollout.rollBack(Optional.empty(), now)));
-        return deployment.with(rolledBack).transitionTo(DeploymentState.ROLLING_BACK, Optional.of(reason), now);
+        return deployment
+                .mapRollouts(rollout -> rollout.rollBack(Optional.empty(), now))
+                .transitionTo(DeploymentState.ROLLING_BACK, Optional.of(reason), now);
     }
 }

@@ -6,12 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/**
- * All inputs to a deployment decision.
- *
- * @param now the current time on the store clock
- * @param regions the target regions
- */
+/** All inputs to a deployment decision. {@code now} is on the store clock. */
 public record DeploymentSnapshot(Instant now, Deployment deployment, Map<RegionId, RegionState> regions) {
 
     /**

@@ -32,12 +32,7 @@ final class InstanceScheduler {
     /** The host and port chosen for an instance. */
     record Assignment(Host host, int port) {}
 
-    /**
-     * Creates the scheduler.
-     *
-     * @param hosts the reachable hosts
-     * @param instances all instances, including those that are stopping
-     */
+    /** Takes the reachable hosts and all instances, including those that are stopping. */
     InstanceScheduler(Collection<Host> hosts, Collection<Instance> instances) {
         this.hosts = hosts.stream().sorted(Comparator.comparing(Host::id)).toList();
         this.zones = hosts.stream().collect(Collectors.toMap(Host::id, Host::zone));
@@ -63,10 +58,10 @@ final class InstanceScheduler {
                 .min(Comparator.comparing((Host host) -> ownPerZone.getOrDefault(host.zone(), 0L))
                         .thenComparing(host -> ownPerHost.getOrDefault(host.id(), 0L))
                         .thenComparing(host -> perHost.getOrDefault(host.id(), 0L)))
-                .map(host -> new Assignment(host, findFreePort(host)))
-                .map(assignment -> {
-                    allocations.add(new PortAllocation(assignment.host().id(), assignment.port(), application));
-                    return assignment;
+                .map(host -> {
+                    int port = findFreePort(host);
+                    allocations.add(new PortAllocation(host.id(), port, application));
+                    return new Assignment(host, port);
                 });
     }
 

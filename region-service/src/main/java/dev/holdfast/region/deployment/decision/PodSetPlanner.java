@@ -5,6 +5,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.region.deployment.decision.Replica.Condition;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.PodSet;
 import java.time.Instant;
@@ -55,11 +56,6 @@ final class PodSetPlanner {
      */
     record Changes(List<PodSet> put, List<PodSet> deleted, Map<NodeId, AdminState> nodes) {}
 
-    /**
-     * Creates the planner.
-     *
-     * @param isReady tests whether a node is ready
-     */
     PodSetPlanner(WorkloadSnapshot snapshot, Predicate<NodeId> isReady) {
         this.snapshot = snapshot;
         this.isReady = isReady;
@@ -69,13 +65,10 @@ final class PodSetPlanner {
         });
     }
 
-    /**
-     * Returns the last known replica count chosen by the Kubernetes autoscaler, or empty if the pod set is not
-     * autoscaled.
-     */
+    /** Returns the last known count that the Kubernetes autoscaler chose, or empty if it is not in control. */
     private OptionalInt autoscaledReplicas(PodSet pods) {
         if (snapshot.deployedApplication()
-                .filter(deployedApplication -> deployedApplication.isAutoscaledByKubernetes(pods))
+                .filter(deployed -> deployed.isAutoscaledByKubernetes(pods))
                 .isEmpty()) {
             return OptionalInt.empty();
         }
@@ -85,10 +78,7 @@ final class PodSetPlanner {
                 .orElse(pods.replicas()));
     }
 
-    /**
-     * Returns the count chosen by the Kubernetes autoscaler if it controls the region, and otherwise the count of the
-     * application.
-     */
+    /** Returns the count of the Kubernetes autoscaler if it controls the region, otherwise the application's. */
     int desiredReplicas(Application application, RegionId region) {
         return snapshot.pods().stream()
                 .filter(pods -> pods.region().equals(region))
@@ -104,12 +94,9 @@ final class PodSetPlanner {
     }
 
     private List<Node> nodes(PodSet pods) {
-        return snapshot.clusterSnapshot().stream()
-                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
+        return snapshot.nodes().stream()
                 .filter(node -> node.region().equals(pods.region())
-                        && node.releaseNumber()
-                                .filter(release -> release == pods.release())
-                                .isPresent())
+                        && node.releaseNumber().equals(Optional.of(pods.release())))
                 .toList();
     }
 
@@ -125,9 +112,7 @@ final class PodSetPlanner {
                 .toList();
     }
 
-    /**
-     * Returns all desired replicas in the region, including placeholders for pods that Kubernetes has not yet created.
-     */
+    /** Returns the region's desired replicas, with placeholders for pods that Kubernetes has not yet created. */
     List<Replica> replicas(RegionId region) {
         List<Replica> replicas = new ArrayList<>();
         sets.values().stream().filter(pods -> pods.region().equals(region)).forEach(pods -> {
@@ -135,11 +120,10 @@ final class PodSetPlanner {
             active.forEach(node -> replicas.add(new Replica(
                     node.id(),
                     pods.release(),
-                    isReady.test(node.id()) ? Replica.Condition.READY : Replica.Condition.UNREADY,
+                    isReady.test(node.id()) ? Condition.READY : Condition.UNREADY,
                     Instant.EPOCH)));
             for (int i = active.size(); i < pods.replicas(); i++) {
-                replicas.add(
-                        new Replica(placeholderId(pods, i), pods.release(), Replica.Condition.UNREADY, snapshot.now()));
+                replicas.add(new Replica(placeholderId(pods, i), pods.release(), Condition.UNREADY, snapshot.now()));
             }
         });
         return replicas;

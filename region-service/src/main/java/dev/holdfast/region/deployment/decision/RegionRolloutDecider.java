@@ -1,6 +1,7 @@
 package dev.holdfast.region.deployment.decision;
 
 import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.deployment.model.Rollout.Phase;
 import dev.holdfast.region.deployment.model.Strategy;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,20 +43,16 @@ final class RegionRolloutDecider {
     /** Returns the rollout updated with the observed readiness of its instances. */
     private static Rollout withObservedProgress(RegionRolloutSnapshot region) {
         Rollout rollout = region.rollout();
-        long desired = rollout.phase() == Rollout.Phase.ROLLING_BACK
+        long desired = rollout.phase() == Phase.ROLLING_BACK
                 ? rollout.previousRelease().orElse(region.release())
                 : region.release();
-        Rollout observed = rollout.withReady(region.countReady(desired), region.now());
+        Rollout observed = rollout.recordReady(region.countReady(desired), region.now());
         return observed.hasAllTraffic() && !region.finished()
                 ? observed.updateHold(region.isMajorityReady(), region.plan().progressDeadline(), region.now())
                 : observed;
     }
 
-    /**
-     * The result of one step.
-     *
-     * @param next the updated rollout
-     */
+    /** The result of one step. */
     record Decision(Rollout next, DesiredReplicas desired) {}
 
     static Decision decide(RegionRolloutSnapshot region) {
@@ -63,7 +60,7 @@ final class RegionRolloutDecider {
     }
 
     /** Also starts the hold if its conditions are met, so that the next reconciliation has nothing to store. */
-    private Rollout enterPhase(Rollout before, Rollout.Phase phase) {
+    private Rollout enterPhase(Rollout before, Phase phase) {
         return before.transitionTo(phase, now)
                 .updateHold(region.isMajorityReady(), region.plan().progressDeadline(), now);
     }
@@ -78,10 +75,10 @@ final class RegionRolloutDecider {
     }
 
     private DesiredReplicas desiredWhileHeld() {
-        if (rollout.phase() == Rollout.Phase.DONE) {
-            return singleRelease(Optional.of(region.release()));
+        if (rollout.phase() == Phase.DONE) {
+            return onlyNewRelease();
         }
-        if (rollout.phase() == Rollout.Phase.AWAITING_SCALE_DOWN) {
+        if (rollout.phase() == Phase.AWAITING_SCALE_DOWN) {
             return alongsidePreviousRelease(region.nodes());
         }
         if (shiftsTrafficInSteps()) {
@@ -94,11 +91,10 @@ final class RegionRolloutDecider {
     }
 
     private Decision decide() {
-        if (rollout.phase() == Rollout.Phase.DEPLOYING && region.nodes() == 0) {
+        if (rollout.phase() == Phase.DEPLOYING && region.nodes() == 0) {
             // A region without instances cannot validate the release. It waits until it needs instances again or the
             // other regions finish.
-            return new Decision(
-                    Rollout.waiting(rollout.previousRelease(), now), singleRelease(Optional.of(region.release())));
+            return new Decision(Rollout.waiting(rollout.previousRelease(), now), onlyNewRelease());
         }
         return switch (rollout.phase()) {
             case WAITING, ROLLED_BACK -> new Decision(rollout, singleRelease(rollout.previousRelease()));
@@ -135,8 +131,7 @@ final class RegionRolloutDecider {
     private Decision decideRolling() {
         boolean done =
                 region.countReady(region.release()) >= region.nodes() && !region.hasReleasesOtherThan(region.release());
-        return new Decision(
-                done ? enterPhase(rollout, Rollout.Phase.DONE) : rollout, singleRelease(Optional.of(region.release())));
+        return new Decision(done ? enterPhase(rollout, Phase.DONE) : rollout, onlyNewRelease());
     }
 
     private Decision decideStep() {
@@ -154,7 +149,7 @@ final class RegionRolloutDecider {
                 return rollBack(slower.get());
             }
             boolean last = rollout.step() == strategy.steps().size() - 1;
-            next = last ? enterPhase(next, Rollout.Phase.AWAITING_SCALE_DOWN) : next.atStep(rollout.step() + 1, now);
+            next = last ? enterPhase(next, Phase.AWAITING_SCALE_DOWN) : next.atStep(rollout.step() + 1, now);
         }
         return new Decision(next, alongsidePreviousRelease(needed));
     }
@@ -173,8 +168,7 @@ final class RegionRolloutDecider {
             return new Decision(rollout, alongsidePreviousRelease(region.nodes()));
         }
         boolean done = !region.hasReleasesOtherThan(region.release());
-        return new Decision(
-                done ? enterPhase(rollout, Rollout.Phase.DONE) : rollout, singleRelease(Optional.of(region.release())));
+        return new Decision(done ? enterPhase(rollout, Phase.DONE) : rollout, onlyNewRelease());
     }
 
     private Decision decideDone() {
@@ -188,42 +182,36 @@ final class RegionRolloutDecider {
         if (rollout.previousRelease().isEmpty()) {
             // There is no previous release, so keep whatever is serving.
             return new Decision(
-                    rollout.transitionTo(Rollout.Phase.ROLLED_BACK, now), DesiredReplicas.unchanged(region.replicas()));
+                    rollout.transitionTo(Phase.ROLLED_BACK, now), DesiredReplicas.unchanged(region.replicas()));
         }
         long before = rollout.previousRelease().get();
         if (region.countReady(before) < region.nodes() && isProgressDeadlineExceeded()) {
             // The previous release remains desired, but the rollback ends so that it does not block the deployment of a
             // fix.
-            return new Decision(
-                    rollout.transitionTo(Rollout.Phase.ROLLED_BACK, now)
-                            .withFailure(
-                                    "the previous release has %d of %d instances ready and made no progress for %d s"
-                                            .formatted(
-                                                    region.countReady(before),
-                                                    region.nodes(),
-                                                    region.plan()
-                                                            .progressDeadline()
-                                                            .toSeconds())),
-                    singleRelease(rollout.previousRelease()));
+            String reason = "the previous release has %d of %d instances ready and made no progress for %d s"
+                    .formatted(
+                            region.countReady(before),
+                            region.nodes(),
+                            region.plan().progressDeadline().toSeconds());
+            Rollout ended = rollout.transitionTo(Phase.ROLLED_BACK, now).addFailure(reason);
+            return new Decision(ended, singleRelease(rollout.previousRelease()));
         }
         if (shiftsTrafficInSteps()) {
             boolean served = region.countReady(before) >= region.minReadyReplicas();
             boolean withinScaleDownDelay = now.isBefore(rollout.since().plus(strategy.scaleDownDelay()));
             if (!served || withinScaleDownDelay) {
                 return new Decision(
-                        served ? rollout.withShare(0) : rollout, alongsidePreviousRelease(countNewReleaseInstances()));
+                        served ? rollout.withShare(0) : rollout, alongsidePreviousRelease(region.countLive()));
             }
         }
         boolean done = region.countReady(before) >= region.nodes() && !region.hasReleasesOtherThan(before);
         return new Decision(
-                done ? rollout.transitionTo(Rollout.Phase.ROLLED_BACK, now) : rollout,
+                done ? rollout.transitionTo(Phase.ROLLED_BACK, now) : rollout,
                 singleRelease(rollout.previousRelease()));
     }
 
-    private int countNewReleaseInstances() {
-        return Math.toIntExact(region.replicas().stream()
-                .filter(replica -> replica.release() == region.release() && !replica.isLost())
-                .count());
+    private DesiredReplicas onlyNewRelease() {
+        return singleRelease(Optional.of(region.release()));
     }
 
     /** Returns the counts for running only the given release. Without a release, the counts stay unchanged. */
@@ -263,10 +251,7 @@ final class RegionRolloutDecider {
                 && !now.isBefore(rollout.progressedAt().plus(region.plan().progressDeadline()));
     }
 
-    /**
-     * Returns a failure reason if the error rate of the new release exceeds that of the previous one by too much.
-     * Returns empty otherwise, or if there is too little data.
-     */
+    /** Returns a failure reason if enough responses show that the new release has too many more errors. */
     private Optional<String> errorRateFailure() {
         double allowed = statsFor(rollout.previousRelease())
                         .map(ReleaseStats::errorPercent)
@@ -278,10 +263,7 @@ final class RegionRolloutDecider {
                         "%.1f%% of its responses were errors (limit %.1f%%)".formatted(stats.errorPercent(), allowed));
     }
 
-    /**
-     * Returns a failure reason if the new release is significantly slower than the previous one. Returns empty
-     * otherwise, or if there is too little data.
-     */
+    /** Returns a failure reason if enough responses show that the new release is significantly slower. */
     private Optional<String> latencyFailure() {
         Optional<Duration> before = statsFor(rollout.previousRelease()).map(ReleaseStats::meanLatency);
         Optional<Duration> after = statsFor(Optional.of(region.release())).map(ReleaseStats::meanLatency);

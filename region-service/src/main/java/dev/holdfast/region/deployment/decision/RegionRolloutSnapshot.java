@@ -14,9 +14,9 @@ import java.util.Map;
  * @param nodes the desired number of serving instances
  * @param replicas all instances that are meant to be running
  * @param finished whether the deployment has finished, after which the release is no longer evaluated
- * @param releaseStats request statistics by release since the current step started. A previous release that now receives no
- *     traffic uses its statistics since the deployment started. Empty if no gateway reports or the deployment has
- *     finished
+ * @param releaseStats request statistics by release since the current step started. A previous release that now
+ *     receives no traffic uses its statistics since the deployment started. Empty if no gateway reports or the
+ *     deployment has finished
  */
 public record RegionRolloutSnapshot(
         Instant now,
@@ -39,14 +39,19 @@ public record RegionRolloutSnapshot(
                 .count());
     }
 
+    /** Counts the instances of the new release that are not lost. */
+    int countLive() {
+        return Math.toIntExact(replicas.stream()
+                .filter(replica -> replica.release() == release && !replica.isLost())
+                .count());
+    }
+
     /**
      * Returns whether most live instances of the new release are ready. A single instance can be in maintenance or on a
      * faulty host, and missing instances are not a fault of the release.
      */
     boolean isMajorityReady() {
-        long live = replicas.stream()
-                .filter(replica -> replica.release() == release && !replica.isLost())
-                .count();
+        int live = countLive();
         return live == 0 || 2L * countReady(release) > live;
     }
 

@@ -18,12 +18,7 @@ final class ReplicaDecider {
 
     private ReplicaDecider() {}
 
-    /**
-     * The changes to apply.
-     *
-     * @param create the number of instances to create, by release
-     * @param remove instances to drain and stop
-     */
+    /** The number of instances to create by release, and the instances to drain and stop. */
     record Changes(Map<Long, Integer> create, List<NodeId> remove) {
 
         Changes {

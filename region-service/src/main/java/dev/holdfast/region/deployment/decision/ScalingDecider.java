@@ -36,11 +36,7 @@ public final class ScalingDecider {
 
     private record Recommendation(Instant at, int nodes) {}
 
-    /**
-     * The result of one evaluation.
-     *
-     * @param reason a human-readable explanation; empty if the count is unchanged
-     */
+    /** The new instance count, with a human-readable reason unless it is unchanged. */
     public record Decision(int nodes, Optional<String> reason) {}
 
     public Decision decide(Scaling scaling, ScalingInputs inputs) {
@@ -87,12 +83,7 @@ public final class ScalingDecider {
                 : new Decision(nodes, Optional.empty());
     }
 
-    /**
-     * The evaluation of one scaling target.
-     *
-     * @param ratio the observed value divided by the target value
-     * @param description both values in human-readable form
-     */
+    /** The observed value divided by the target value, and a description of both. */
     private record Target(double ratio, String description) {
 
         static final Target NONE = new Target(1, "no load metrics are available");

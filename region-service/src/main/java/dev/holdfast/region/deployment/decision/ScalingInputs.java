@@ -16,8 +16,8 @@ import java.util.OptionalDouble;
  * @param growthFactor the factor by which evacuated traffic will increase the load; 1 if there is no evacuation
  * @param latency mean response latency; zero if unknown
  * @param cpu mean usage per instance as a percentage of one CPU; empty if unknown
- * @param receivesFullTraffic whether routing controls allow the region its full traffic; if not, its load does not predict its
- *     needs
+ * @param receivesFullTraffic whether routing controls allow the region its full traffic; if not, its load does not
+ *     predict its needs
  */
 public record ScalingInputs(
         Instant now,

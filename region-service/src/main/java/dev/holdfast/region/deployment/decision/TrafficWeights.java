@@ -12,9 +12,7 @@ import java.util.stream.Collectors;
 /** Splits the traffic of a region between releases by setting node weights. */
 public final class TrafficWeights {
 
-    /**
-     * The weight of a node with an equal share. Allows shares of one percent, and one node to carry the traffic of ten.
-     */
+    /** The weight of a node with an equal share. Allows 1% shares, and one node to carry the traffic of ten. */
     public static final int BASE_WEIGHT = 100;
 
     private static final int FULL_SHARE = 100;
@@ -44,10 +42,7 @@ public final class TrafficWeights {
                 && !rollout.hasEnded();
     }
 
-    /**
-     * Returns the share of the new release, adjusted so that traffic never goes only to unready instances while others
-     * are ready.
-     */
+    /** Adjusts the new release's share so that traffic never goes only to unready instances if others are ready. */
     private static int effectiveShare(int share, List<Replica> candidates, List<Replica> others) {
         boolean candidatesServe = candidates.stream().anyMatch(Replica::isReady);
         boolean othersServe = others.stream().anyMatch(Replica::isReady);
@@ -57,10 +52,7 @@ public final class TrafficWeights {
         return share == FULL_SHARE && othersServe && !candidatesServe ? 0 : share;
     }
 
-    /**
-     * Divides {@code percent} of {@code all} among {@code count} nodes. The result is at least 1 unless {@code percent}
-     * is 0.
-     */
+    /** Divides {@code percent} of {@code all} among the nodes. Each gets at least 1 unless the percentage is 0. */
     private static int weightPerNode(int all, int percent, int count) {
         return percent == 0 ? 0 : Math.clamp((long) all * percent / FULL_SHARE / count, 1, Node.MAX_WEIGHT);
     }

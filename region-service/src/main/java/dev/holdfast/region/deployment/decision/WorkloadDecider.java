@@ -5,11 +5,15 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
+import dev.holdfast.region.deployment.decision.DeploymentSnapshot.RegionState;
+import dev.holdfast.region.deployment.decision.InstanceScheduler.Assignment;
+import dev.holdfast.region.deployment.decision.Replica.Condition;
+import dev.holdfast.region.deployment.decision.WorkloadSnapshot.DeployedApplication;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
@@ -17,6 +21,7 @@ import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.deployment.model.Rollout.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,9 +50,7 @@ public final class WorkloadDecider {
 
     private WorkloadDecider(WorkloadSnapshot snapshot) {
         this.snapshot = snapshot;
-        this.nodes = snapshot.clusterSnapshot().stream()
-                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
-                .collect(Collectors.toMap(Node::id, Function.identity()));
+        this.nodes = snapshot.nodes().stream().collect(Collectors.toMap(Node::id, Function.identity()));
         this.pods = new PodSetPlanner(snapshot, this::isReady);
     }
 
@@ -85,18 +88,14 @@ public final class WorkloadDecider {
         }
     }
 
-    /**
-     * Computes the next changes.
-     *
-     * @param idGenerator generates a unique ID for each new instance
-     */
+    /** Computes the next changes. {@code idGenerator} returns a unique ID for a new instance of a release. */
     public static Decision decide(WorkloadSnapshot snapshot, Function<Long, NodeId> idGenerator) {
         return new WorkloadDecider(snapshot).decide(idGenerator);
     }
 
     private Decision decide(Function<Long, NodeId> idGenerator) {
-        Optional<Deployment> next = snapshot.deployedApplication()
-                .map(deployedApplication -> advanceDeployment(deployedApplication, idGenerator));
+        Optional<Deployment> next =
+                snapshot.deployedApplication().map(deployed -> advanceDeployment(deployed, idGenerator));
         if (snapshot.deployedApplication().isEmpty()) {
             // The application was deleted or has no deployment, so remove everything.
             snapshot.instances().forEach(instance -> advanceInstance(instance, true));
@@ -116,77 +115,69 @@ public final class WorkloadDecider {
                 unschedulable);
     }
 
-    private Deployment advanceDeployment(
-            WorkloadSnapshot.DeployedApplication deployedApplication, Function<Long, NodeId> idGenerator) {
-        Map<RegionId, DeploymentSnapshot.RegionState> regions = new HashMap<>();
-        Deployment deployment = withAllRegions(deployedApplication);
+    private Deployment advanceDeployment(DeployedApplication deployed, Function<Long, NodeId> idGenerator) {
+        Map<RegionId, RegionState> regions = new HashMap<>();
+        Deployment deployment = withAllRegions(deployed);
         deployment
                 .regions()
                 .keySet()
-                .forEach(region -> regions.put(region, regionState(deployedApplication.application(), region)));
+                .forEach(region -> regions.put(region, regionState(deployed.application(), region)));
         DeploymentDecider.Decision decision =
                 DeploymentDecider.decide(new DeploymentSnapshot(snapshot.now(), deployment, regions));
         decision.weights().forEach(this::setWeight);
         snapshot.instances()
                 .forEach(instance -> advanceInstance(instance, decision.remove().contains(instance.node())));
         pods.removeReplicas(decision.remove());
-        createInstances(decision.create(), deployedApplication, idGenerator);
+        createInstances(decision.create(), deployed, idGenerator);
         return decision.next();
     }
 
-    /**
-     * A region that was added after the last deployment immediately receives the release that the other regions run.
-     */
-    private Deployment withAllRegions(WorkloadSnapshot.DeployedApplication deployedApplication) {
-        Map<RegionId, Rollout> rollouts =
-                new HashMap<>(deployedApplication.newest().regions());
-        if (deployedApplication.newest().state().isFinal()) {
-            deployedApplication
-                    .application()
-                    .settings()
-                    .regions()
-                    .keySet()
-                    .forEach(region ->
-                            rollouts.computeIfAbsent(region, _ -> rolloutForNewRegion(deployedApplication.newest())));
+    /** A region added after the last deployment immediately receives the release that the others run. */
+    private Deployment withAllRegions(DeployedApplication deployed) {
+        Deployment newest = deployed.newest();
+        Map<RegionId, Rollout> rollouts = new HashMap<>(newest.regions());
+        if (newest.state().isFinal()) {
+            for (RegionId region : deployed.application().settings().regions().keySet()) {
+                rollouts.computeIfAbsent(region, _ -> rolloutForNewRegion(newest));
+            }
         }
-        return deployedApplication.newest().with(rollouts);
+        return newest.withRegions(rollouts);
     }
 
     /** After a rollback, the previous release is the one that is known to work. */
     private Rollout rolloutForNewRegion(Deployment finished) {
         Optional<Long> before = finished.regions().values().stream()
-                .filter(rollout -> rollout.phase() == Rollout.Phase.ROLLED_BACK)
+                .filter(rollout -> rollout.phase() == Phase.ROLLED_BACK)
                 .flatMap(rollout -> rollout.previousRelease().stream())
                 .max(Comparator.naturalOrder());
         return Rollout.waiting(before, snapshot.now())
                 .transitionTo(
-                        finished.state() == DeploymentState.SUCCEEDED ? Rollout.Phase.DONE : Rollout.Phase.ROLLED_BACK,
-                        snapshot.now());
+                        finished.state() == DeploymentState.SUCCEEDED ? Phase.DONE : Phase.ROLLED_BACK, snapshot.now());
     }
 
-    private DeploymentSnapshot.RegionState regionState(Application application, RegionId region) {
+    private RegionState regionState(Application application, RegionId region) {
         List<Replica> replicas = new ArrayList<>(pods.replicas(region));
         snapshot.instances().stream()
                 .filter(instance -> instance.region().equals(region) && instance.state() == Instance.State.RUNNING)
                 .map(instance ->
                         new Replica(instance.node(), instance.release(), replicaCondition(instance), instance.since()))
                 .forEach(replicas::add);
-        return new DeploymentSnapshot.RegionState(
+        return new RegionState(
                 pods.desiredReplicas(application, region),
                 replicas,
                 snapshot.observed().releaseStats().getOrDefault(region, Map.of()));
     }
 
-    private Replica.Condition replicaCondition(Instance instance) {
+    private Condition replicaCondition(Instance instance) {
         if (isReady(instance.node())) {
             // This applies even if the host agent is unreachable, because the verdict of the observers takes
             // precedence.
-            return Replica.Condition.READY;
+            return Condition.READY;
         }
         boolean lost = !nodes.containsKey(instance.node())
                 || snapshot.observed().lostHosts().contains(instance.host())
                 || snapshot.observed().stoppedInstances().contains(instance.node());
-        return lost ? Replica.Condition.LOST : Replica.Condition.UNREADY;
+        return lost ? Condition.LOST : Condition.UNREADY;
     }
 
     private boolean isReady(NodeId id) {
@@ -194,10 +185,9 @@ public final class WorkloadDecider {
         if (node == null || node.adminState() != AdminState.ENABLED) {
             return false;
         }
-        ClusterState.ClusterSnapshot clusterSnapshot =
-                snapshot.clusterSnapshot().orElseThrow();
-        Optional<NodeHealth> health = clusterSnapshot.healthOf(id);
-        return node.phase(clusterSnapshot.cluster().settings(), health) == NodePhase.SERVING
+        ClusterSnapshot cluster = snapshot.clusterSnapshot().orElseThrow();
+        Optional<NodeHealth> health = cluster.healthOf(id);
+        return node.phase(cluster.cluster().settings(), health) == NodePhase.SERVING
                 && health.filter(NodeHealth::routable).isPresent();
     }
 
@@ -231,7 +221,7 @@ public final class WorkloadDecider {
 
     private Duration drainTimeout() {
         return snapshot.clusterSnapshot()
-                .map(clusterSnapshot -> clusterSnapshot.cluster().settings().drainTimeout())
+                .map(cluster -> cluster.cluster().settings().drainTimeout())
                 .orElse(Duration.ZERO);
     }
 
@@ -257,7 +247,7 @@ public final class WorkloadDecider {
 
     private void createInstances(
             Map<RegionId, Map<Long, Integer>> desired,
-            WorkloadSnapshot.DeployedApplication deployedApplication,
+            DeployedApplication deployed,
             Function<Long, NodeId> idGenerator) {
         List<Host> reachableHosts = snapshot.hosts().stream()
                 .filter(host -> !snapshot.observed().lostHosts().contains(host.id()))
@@ -267,23 +257,22 @@ public final class WorkloadDecider {
         InstanceScheduler scheduler = new InstanceScheduler(reachableHosts, all);
         new TreeMap<>(desired)
                 .forEach((region, counts) -> new TreeMap<>(counts).forEach((release, count) -> {
-                    if (deployedApplication.runsOnKubernetes(release)) {
+                    if (deployed.runsOnKubernetes(release)) {
                         pods.addReplicas(region, release, count);
                         return;
                     }
                     for (int i = 0; i < count; i++) {
-                        Optional<InstanceScheduler.Assignment> assignment =
-                                scheduler.assign(snapshot.cluster(), region);
+                        Optional<Assignment> assignment = scheduler.assign(snapshot.cluster(), region);
                         if (assignment.isEmpty()) {
                             unschedulable.merge(region, 1, Integer::sum);
                         } else {
-                            createInstances(idGenerator.apply(release), release, assignment.get());
+                            createInstance(idGenerator.apply(release), release, assignment.get());
                         }
                     }
                 }));
     }
 
-    private void createInstances(NodeId id, long release, InstanceScheduler.Assignment assignment) {
+    private void createInstance(NodeId id, long release, Assignment assignment) {
         Host host = assignment.host();
         changedInstances.add(new Instance(
                 id,

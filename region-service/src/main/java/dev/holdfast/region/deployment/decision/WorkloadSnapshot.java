@@ -4,7 +4,8 @@ import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSettings;
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
 public record WorkloadSnapshot(
         Instant now,
         ClusterId cluster,
-        Optional<ClusterState.ClusterSnapshot> clusterSnapshot,
+        Optional<ClusterSnapshot> clusterSnapshot,
         Optional<DeployedApplication> deployedApplication,
         List<Host> hosts,
         List<Instance> instances,
@@ -85,7 +86,8 @@ public record WorkloadSnapshot(
                     .filter(number -> number != newest.number())
                     .forEach(number -> view.resource(RegionResources.DEPLOYMENT, application.cluster(), number)
                             .ifPresent(deployment -> releases.put(number, deployment.release())));
-            return new DeployedApplication(application, newest, releases);
+            return new DeployedApplication(
+                    application.withScales(Workloads.scalesOf(view, application.cluster())), newest, releases);
         }
 
         boolean runsOnKubernetes(long release) {
@@ -93,19 +95,14 @@ public record WorkloadSnapshot(
             return found != null && found.runsOnKubernetes();
         }
 
-        /**
-         * Returns whether the Kubernetes autoscaler controls the replica count. It does not while a rollout is in
-         * progress.
-         */
+        /** Returns whether the Kubernetes autoscaler controls the replica count; never during a rollout. */
         public boolean isAutoscaledByKubernetes(PodSet pods) {
             Rollout rollout = newest.regions().get(pods.region());
             ApplicationSettings.RegionSettings regional =
                     application.settings().regions().get(pods.region());
             return rollout != null
                     && rollout.hasEnded()
-                    && rollout.servingRelease(newest.number())
-                            .filter(runs -> runs == pods.release())
-                            .isPresent()
+                    && rollout.servingRelease(newest.number()).equals(Optional.of(pods.release()))
                     && regional != null
                     && regional.scaling().flatMap(Scaling::cpu).isPresent();
         }
@@ -150,13 +147,7 @@ public record WorkloadSnapshot(
         return base.withObservation(base.now(), observed);
     }
 
-    /**
-     * Reads a snapshot without observations. The lists are read once and shared between applications.
-     *
-     * @param hosts all hosts in {@code view}
-     * @param instances all instances in {@code view}
-     * @param podSets all pod sets in {@code view}
-     */
+    /** Reads a snapshot without observations, given all hosts, instances and pod sets in {@code view}. */
     public static WorkloadSnapshot of(
             StateView view, ClusterId cluster, List<Host> hosts, List<Instance> instances, List<PodSet> podSets) {
         List<PodSet> pods = podSets.stream()
@@ -165,23 +156,25 @@ public record WorkloadSnapshot(
         Map<Boolean, List<Instance>> own = instances.stream()
                 .collect(Collectors.partitioningBy(
                         instance -> instance.application().equals(cluster)));
+        List<Instance> ownInstances = own.getOrDefault(true, List.of());
+        Optional<DeployedApplication> deployed = view.resource(RegionResources.APPLICATION, cluster)
+                .flatMap(application -> Workloads.latestDeployment(view, cluster)
+                        .map(newest -> DeployedApplication.of(view, application, newest, ownInstances, pods)));
         return new WorkloadSnapshot(
                 view.now(),
                 cluster,
                 view.clusterSnapshot(cluster),
-                view.resource(RegionResources.APPLICATION, cluster)
-                        .flatMap(application -> Workloads.latestDeployment(view, cluster)
-                                .map(newest -> DeployedApplication.of(
-                                        view,
-                                        application.withScales(Workloads.scalesOf(view, cluster)),
-                                        newest,
-                                        own.getOrDefault(true, List.of()),
-                                        pods))),
+                deployed,
                 hosts,
-                own.getOrDefault(true, List.of()),
+                ownInstances,
                 own.getOrDefault(false, List.of()),
                 pods,
                 ObservedWorkload.EMPTY);
+    }
+
+    /** Returns the nodes of the cluster; none if it was deleted. */
+    public List<Node> nodes() {
+        return clusterSnapshot.map(ClusterSnapshot::nodes).orElse(List.of());
     }
 
     /** Returns a copy with a later time and newer observations. */

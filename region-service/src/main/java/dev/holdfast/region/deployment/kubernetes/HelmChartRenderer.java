@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -40,8 +41,6 @@ final class HelmChartRenderer {
     /** Packaged charts are usually a few kilobytes, and Kubernetes itself stores none above 1 MB. */
     private static final int MAX_SIZE = 10_000_000;
 
-    private static final int OK = 200;
-
     private final Executor executor;
     private final LongSupplier nanoClock;
     private final HttpClient client = HttpClient.newBuilder()
@@ -55,11 +54,7 @@ final class HelmChartRenderer {
     /** A chart with its release name and namespace. */
     private record RenderKey(Chart chart, String name, String namespace) {}
 
-    /**
-     * The result of one rendering.
-     *
-     * @param error the error message; empty on success
-     */
+    /** The result of one rendering; {@code error} is empty on success. */
     private record RenderResult(List<HasMetadata> objects, String error, long completedAtNanos) {}
 
     HelmChartRenderer(Executor executor, LongSupplier nanoClock) {
@@ -74,20 +69,20 @@ final class HelmChartRenderer {
      * @throws UndeployableReleaseException if the chart cannot be downloaded or rendered
      */
     Optional<List<HasMetadata>> render(Chart chart, String name, String namespace) {
-        RenderKey renderKey = new RenderKey(chart, name, namespace);
-        RenderResult cached = results.get(renderKey);
+        RenderKey key = new RenderKey(chart, name, namespace);
+        RenderResult cached = results.get(key);
         boolean isDue = cached == null
                 || (!cached.error().isEmpty()
                         && nanoClock.getAsLong() - cached.completedAtNanos() - RETRY_DELAY.toNanos() > 0);
-        if (isDue && inFlight.add(renderKey)) {
+        if (isDue && inFlight.add(key)) {
             executor.execute(() -> {
                 try {
-                    results.put(renderKey, tryRender(renderKey));
+                    results.put(key, tryRender(key));
                 } finally {
-                    inFlight.remove(renderKey);
+                    inFlight.remove(key);
                 }
             });
-            cached = results.get(renderKey);
+            cached = results.get(key);
         }
         if (cached == null) {
             return Optional.empty();
@@ -100,13 +95,13 @@ final class HelmChartRenderer {
 
     /** Evicts all other charts from the cache. */
     void retainOnly(Collection<Chart> charts) {
-        results.keySet().removeIf(renderKey -> !charts.contains(renderKey.chart()));
+        results.keySet().removeIf(key -> !charts.contains(key.chart()));
     }
 
-    private RenderResult tryRender(RenderKey renderKey) {
-        String url = renderKey.chart().archive().url().toString();
+    private RenderResult tryRender(RenderKey key) {
+        String url = key.chart().archive().url().toString();
         try {
-            return new RenderResult(render(renderKey, download(renderKey.chart())), "", nanoClock.getAsLong());
+            return new RenderResult(render(key, download(key.chart())), "", nanoClock.getAsLong());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new RenderResult(List.of(), "interrupted", nanoClock.getAsLong());
@@ -119,17 +114,17 @@ final class HelmChartRenderer {
         }
     }
 
-    private List<HasMetadata> render(RenderKey renderKey, byte[] archive) throws IOException {
+    private List<HasMetadata> render(RenderKey key, byte[] archive) throws IOException {
         Path directory = Files.createTempDirectory("chart");
         Path file = directory.resolve("chart.tgz");
         Path values = directory.resolve("values.yaml");
         try {
             Files.write(file, archive);
-            Files.writeString(values, serialization.asYaml(renderKey.chart().values()));
+            Files.writeString(values, serialization.asYaml(key.chart().values()));
             String manifests = new Helm(file)
                     .template()
-                    .withName(renderKey.name())
-                    .withNamespace(renderKey.namespace())
+                    .withName(key.name())
+                    .withNamespace(key.namespace())
                     .withValuesFile(values)
                     .call();
             return parseManifests(manifests).stream()
@@ -164,7 +159,7 @@ final class HelmChartRenderer {
                         HttpRequest.newBuilder(chart.archive().url()).build(),
                         BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_SIZE))
                 .get(DOWNLOAD_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        if (response.statusCode() != OK) {
+        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException("unexpected HTTP status " + response.statusCode());
         }
         try {

@@ -53,7 +53,7 @@ public final class KubernetesDeployer implements AutoCloseable {
     private final Map<RegionId, Target> targets;
     private final Executor executor;
     private final LongSupplier nanoClock;
-    private final HelmChartRenderer helmChartRenderer;
+    private final HelmChartRenderer charts;
     private final Set<RegionId> unconfiguredRegions = ConcurrentHashMap.newKeySet();
 
     /** A release of an application. */
@@ -94,17 +94,13 @@ public final class KubernetesDeployer implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates the deployer.
-     *
-     * @param clients one client per region; closed when this object is closed
-     */
+    /** @param clients one client per region; closed when this object is closed */
     public KubernetesDeployer(Map<RegionId, KubernetesClient> clients, Executor executor, LongSupplier nanoClock) {
         this.targets = clients.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> new Target(each.getValue())));
         this.executor = executor;
         this.nanoClock = nanoClock;
-        this.helmChartRenderer = new HelmChartRenderer(executor, nanoClock);
+        this.charts = new HelmChartRenderer(executor, nanoClock);
     }
 
     /** Regions that have a Kubernetes cluster. */
@@ -120,18 +116,17 @@ public final class KubernetesDeployer implements AutoCloseable {
      */
     public void submit(Collection<DesiredPods> desired, BooleanSupplier holdsLease) {
         warnAboutUnconfiguredRegions(desired);
-        helmChartRenderer.retainOnly(
-                desired.stream().flatMap(each -> chart(each).stream()).toList());
+        charts.retainOnly(desired.stream().flatMap(each -> chart(each).stream()).toList());
         targets.forEach((region, target) -> {
-            List<DesiredPods> regionWork = desired.stream()
+            List<DesiredPods> inRegion = desired.stream()
                     .filter(each -> each.pods().region().equals(region))
                     .toList();
-            if (regionWork.isEmpty()) {
+            if (inRegion.isEmpty()) {
                 target.observation = new Observation(Map.of(), nanoClock.getAsLong());
             } else if (target.busy.compareAndSet(false, true)) {
                 executor.execute(() -> {
                     try {
-                        reconcile(region, target, regionWork, holdsLease);
+                        reconcile(region, target, inRegion, holdsLease);
                     } finally {
                         target.busy.set(false);
                     }
@@ -245,7 +240,7 @@ public final class KubernetesDeployer implements AutoCloseable {
                 existing.map(deployment -> deployment.getSpec().getReplicas()).orElse(0);
         Optional<List<HasMetadata>> chart = spec.release()
                 .chart()
-                .map(regionWork -> helmChartRenderer.render(regionWork, pods.name(), target.namespace()))
+                .map(source -> charts.render(source, pods.name(), target.namespace()))
                 .orElse(Optional.of(List.of()));
         if (chart.isEmpty()) {
             return new ObservedPods(existing.isPresent(), running, Set.of());
@@ -317,7 +312,7 @@ public final class KubernetesDeployer implements AutoCloseable {
         }
         if (!labels.entrySet().containsAll(KubernetesLabels.forRelease(pods).entrySet())) {
             throw new UndeployableReleaseException(
-                    ("%s belongs to another release; the chart must derive " + "object names from {{ .Release.Name }}")
+                    "%s belongs to another release; the chart must derive object names from {{ .Release.Name }}"
                             .formatted(name));
         }
     }
@@ -351,17 +346,7 @@ public final class KubernetesDeployer implements AutoCloseable {
 
     /** Returns the draining nodes whose pods still run although the scale-down has completed. */
     private static Set<NodeId> survivingDrainedNodes(Target target, PodSet pods, Optional<Deployment> existing) {
-        boolean settled = existing.filter(deployment -> {
-                    var status = deployment.getStatus();
-                    return status != null
-                            && Objects.equals(
-                                    status.getObservedGeneration(),
-                                    deployment.getMetadata().getGeneration())
-                            && Objects.equals(status.getReplicas(), pods.replicas())
-                            && deployment.getSpec().getReplicas() == pods.replicas();
-                })
-                .isPresent();
-        if (pods.draining().isEmpty() || !settled) {
+        if (pods.draining().isEmpty() || existing.isEmpty() || !isSettled(existing.get(), pods.replicas())) {
             return Set.of();
         }
         Set<NodeId> surviving = new HashSet<>(pods.draining());
@@ -369,6 +354,15 @@ public final class KubernetesDeployer implements AutoCloseable {
                 .map(pod -> KubernetesLabels.nodeIdForPod(pod.getMetadata().getName()))
                 .collect(Collectors.toSet()));
         return surviving;
+    }
+
+    private static boolean isSettled(Deployment deployment, int replicas) {
+        var status = deployment.getStatus();
+        return status != null
+                && Objects.equals(
+                        status.getObservedGeneration(), deployment.getMetadata().getGeneration())
+                && Objects.equals(status.getReplicas(), replicas)
+                && deployment.getSpec().getReplicas() == replicas;
     }
 
     @Override

@@ -10,10 +10,7 @@ import java.util.Map;
 /** The labels and names that link Holdfast resources to Kubernetes objects. */
 public final class KubernetesLabels {
 
-    /**
-     * Marks a Service whose endpoints are nodes; the value is the cluster ID. Kubernetes copies it to the
-     * EndpointSlices.
-     */
+    /** Marks a Service, and thus its EndpointSlices, whose endpoints are nodes. The value is the cluster ID. */
     public static final String NODES_OF = "holdfast.dev/nodes-of";
 
     /** The number of the deployment that an object belongs to. */

@@ -48,15 +48,14 @@ public record KubernetesSettings(
     }
 
     /** Creates a client without opening a connection. */
-    public KubernetesClient newClient(ClusterAccess clusterAccess) {
+    public KubernetesClient newClient(ClusterAccess access) {
         int millis = Math.toIntExact(timeout.toMillis());
-        Config found =
-                clusterAccess.kubeconfig().map(Config::fromKubeconfig).orElseGet(() -> Config.autoConfigure(null));
+        Config found = access.kubeconfig().map(Config::fromKubeconfig).orElseGet(() -> Config.autoConfigure(null));
         Config config = new ConfigBuilder(found)
                 .withConnectionTimeout(millis)
                 .withRequestTimeout(millis)
                 .build();
-        clusterAccess.namespace().ifPresent(config::setNamespace);
+        access.namespace().ifPresent(config::setNamespace);
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 }

@@ -62,11 +62,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         others = List.copyOf(others);
     }
 
-    /**
-     * Generates the manifests.
-     *
-     * @param chart the rendered objects of the chart; empty for a container release
-     */
+    /** @param chart the rendered objects of the chart; empty for a container release */
     static ReleaseManifests of(PodSet pods, DesiredPods.Spec spec, List<HasMetadata> chart) {
         return new Generator(pods, spec).generate(chart);
     }
@@ -197,10 +193,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             return after.build();
         }
 
-        /**
-         * Adds the settings that every pod needs. Lifecycle hooks and readiness probes defined by a chart are
-         * preserved.
-         */
+        /** Adds the settings that every pod needs. Preserves a chart's lifecycle hooks and readiness probes. */
         private Deployment withPodDefaults(Deployment deployment) {
             ContainerPort port = containerPort(deployment);
             long drain = spec.cluster().drainTimeout().toSeconds();

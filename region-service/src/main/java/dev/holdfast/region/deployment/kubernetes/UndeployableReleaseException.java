@@ -8,8 +8,4 @@ final class UndeployableReleaseException extends RuntimeException {
     UndeployableReleaseException(String message) {
         super(message);
     }
-
-    UndeployableReleaseException(String message, Throwable cause) {
-        super(message, cause);
-    }
 }

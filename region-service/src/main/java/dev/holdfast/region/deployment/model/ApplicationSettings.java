@@ -52,11 +52,6 @@ public record ApplicationSettings(
             resources = requireNonNullElse(resources, Resources.NONE);
         }
 
-        /** Creates settings with a fixed number of instances. */
-        public RegionSettings(Integer nodes, Map<String, String> environment) {
-            this(nodes, environment, Optional.empty(), Resources.NONE);
-        }
-
         RegionSettings withNodes(int count) {
             return new RegionSettings(count, environment, scaling, resources);
         }
@@ -80,10 +75,7 @@ public record ApplicationSettings(
         return regional == null ? Resources.NONE : regional.resources();
     }
 
-    /**
-     * Returns the environment of the release's instances in the region. Regional variables override those of the
-     * release.
-     */
+    /** Returns the environment of the release's instances in the region. Regional variables take precedence. */
     public Map<String, String> environmentOf(Release release, RegionId region) {
         Map<String, String> environment = new HashMap<>(release.environment());
         RegionSettings regional = regions.get(region);

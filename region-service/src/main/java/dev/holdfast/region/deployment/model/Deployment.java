@@ -3,9 +3,12 @@ package dev.holdfast.region.deployment.model;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The rollout of a release to the regions of its application, in progress or finished.
@@ -16,6 +19,7 @@ import java.util.Optional;
  * @param outcome a human-readable reason for the current state; empty while the deployment proceeds normally
  * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
+@RecordBuilder
 public record Deployment(
         ClusterId application,
         long number,
@@ -27,7 +31,8 @@ public record Deployment(
         Instant startedAt,
         Optional<Instant> endedAt,
         Optional<String> outcome,
-        Revision version) {
+        Revision version)
+        implements DeploymentBuilder.With {
 
     public Deployment {
         regions = Map.copyOf(regions);
@@ -37,29 +42,15 @@ public record Deployment(
         return DeploymentId.of(application, number);
     }
 
-    public Deployment with(Map<RegionId, Rollout> rollouts) {
-        return new Deployment(
-                application, number, release, plan, state, rollouts, startedBy, startedAt, endedAt, outcome, version);
-    }
-
     /** Returns a copy in the next state with the given reason. A final state also sets the end time. */
     public Deployment transitionTo(DeploymentState next, Optional<String> reason, Instant now) {
-        return new Deployment(
-                application,
-                number,
-                release,
-                plan,
-                next,
-                regions,
-                startedBy,
-                startedAt,
-                next.isFinal() ? Optional.of(now) : Optional.empty(),
-                reason,
-                version);
+        return withState(next).withOutcome(reason).withEndedAt(next.isFinal() ? Optional.of(now) : Optional.empty());
     }
 
-    public Deployment withVersion(Revision newVersion) {
-        return new Deployment(
-                application, number, release, plan, state, regions, startedBy, startedAt, endedAt, outcome, newVersion);
+    /** Returns a copy with {@code change} applied to the rollout of each region. */
+    public Deployment mapRollouts(UnaryOperator<Rollout> change) {
+        Map<RegionId, Rollout> changed = new HashMap<>(regions);
+        changed.replaceAll((_, rollout) -> change.apply(rollout));
+        return withRegions(changed);
     }
 }

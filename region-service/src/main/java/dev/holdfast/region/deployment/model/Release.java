@@ -40,11 +40,6 @@ public record Release(
         environment = requireNonNullElse(environment, Map.of());
     }
 
-    /** Creates a release that runs on hosts. */
-    public Release(String version, Artifact artifact, List<String> command, Map<String, String> environment) {
-        this(version, Optional.of(artifact), command, environment, Optional.empty(), Optional.empty());
-    }
-
     /** Returns whether the release runs on Kubernetes rather than on hosts. */
     public boolean runsOnKubernetes() {
         return container.isPresent() || chart.isPresent();

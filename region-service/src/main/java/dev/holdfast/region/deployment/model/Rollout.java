@@ -1,5 +1,6 @@
 package dev.holdfast.region.deployment.model;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param promoted whether an operator has ended the hold of the current step or phase
  * @param failure the reason for a rollback; empty if nothing failed, including when an operator requested it
  */
+@RecordBuilder
 public record Rollout(
         Phase phase,
         Optional<Long> previousRelease,
@@ -28,7 +30,8 @@ public record Rollout(
         int ready,
         Instant progressedAt,
         boolean promoted,
-        Optional<String> failure) {
+        Optional<String> failure)
+        implements RolloutBuilder.With {
 
     /** The phase of a region during a deployment. */
     public enum Phase {
@@ -58,7 +61,7 @@ public record Rollout(
 
     /** Returns a copy at the next step, starting now. */
     public Rollout atStep(int next, Instant now) {
-        return new Rollout(phase, previousRelease, next, share, now, Optional.empty(), ready, now, false, failure);
+        return transitionTo(phase, now).withStep(next);
     }
 
     /**
@@ -70,21 +73,16 @@ public record Rollout(
             case ROLLING_BACK, ROLLED_BACK -> this;
             case WAITING -> transitionTo(Phase.ROLLED_BACK, now);
             case DEPLOYING, AWAITING_SCALE_DOWN, DONE ->
-                new Rollout(
-                        Phase.ROLLING_BACK, previousRelease, step, share, now, Optional.empty(), 0, now, false, reason);
+                transitionTo(Phase.ROLLING_BACK, now).withReady(0).withFailure(reason);
         };
-    }
-
-    public Rollout withShare(int percent) {
-        return new Rollout(
-                phase, previousRelease, step, percent, since, holdingSince, ready, progressedAt, promoted, failure);
     }
 
     /**
      * Starts the hold at {@code now} if {@code stepReady} is true, and otherwise ends it. Time spent in the hold counts
      * neither as progress nor toward the progress deadline.
      *
-     * @param minStableTime the minimum hold time after which losing readiness resets the deadline; flapping is not progress
+     * @param minStableTime the minimum hold time after which losing readiness resets the deadline; flapping is not
+     *     progress
      */
     public Rollout updateHold(boolean stepReady, Duration minStableTime, Instant now) {
         if (holdingSince.isPresent() == stepReady) {
@@ -92,45 +90,19 @@ public record Rollout(
         }
         Duration heldFor =
                 holdingSince.map(since -> Duration.between(since, now)).orElse(Duration.ZERO);
-        return new Rollout(
-                phase,
-                previousRelease,
-                step,
-                share,
-                since,
-                stepReady ? Optional.of(now) : Optional.empty(),
-                ready,
-                heldFor.compareTo(minStableTime) < 0 ? progressedAt.plus(heldFor) : now,
-                promoted,
-                failure);
+        return withHoldingSince(stepReady ? Optional.of(now) : Optional.empty())
+                .withProgressedAt(heldFor.compareTo(minStableTime) < 0 ? progressedAt.plus(heldFor) : now);
     }
 
     /** Records that {@code count} instances of the new release are ready. A new maximum counts as progress. */
-    public Rollout withReady(int count, Instant now) {
-        return count <= ready
-                ? this
-                : new Rollout(phase, previousRelease, step, share, since, holdingSince, count, now, promoted, failure);
+    public Rollout recordReady(int count, Instant now) {
+        return count <= ready ? this : withReady(count).withProgressedAt(now);
     }
 
     /** Appends a failure reason to the existing one. */
-    public Rollout withFailure(String reason) {
-        return new Rollout(
-                phase,
-                previousRelease,
-                step,
-                share,
-                since,
-                holdingSince,
-                ready,
-                progressedAt,
-                promoted,
+    public Rollout addFailure(String reason) {
+        return withFailure(
                 Optional.of(failure.map(first -> first + "; " + reason).orElse(reason)));
-    }
-
-    /** Records that an operator has ended the current hold. */
-    public Rollout promote() {
-        return new Rollout(
-                phase, previousRelease, step, share, since, holdingSince, ready, progressedAt, true, failure);
     }
 
     /** Returns whether the rollout has finished in this region. */

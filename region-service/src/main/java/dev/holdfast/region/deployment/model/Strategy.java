@@ -112,9 +112,7 @@ public record Strategy(
         };
     }
 
-    /**
-     * Returns the minimum instance capacity that a region needs to replace a release with {@code desired} instances.
-     */
+    /** Returns the capacity that a region needs to replace a release with {@code desired} instances. */
     public int requiredCapacity(int desired) {
         return switch (type) {
             case ROLLING -> desired == 0 || maxUnavailable > 0 ? desired : desired + 1;

@@ -17,15 +17,12 @@ public enum EvacuationAction {
 
     /** Returns the updated evacuation, or empty if its phase does not allow this action. */
     public Optional<Evacuation> apply(Evacuation evacuation, String reason, Instant now) {
+        if (evacuation.hasEnded()) {
+            return Optional.empty();
+        }
         return switch (this) {
-            case PAUSE ->
-                evacuation.hasEnded()
-                        ? Optional.empty()
-                        : Optional.of(evacuation.paused() ? evacuation : evacuation.withPaused(true, reason));
-            case RESUME ->
-                evacuation.hasEnded()
-                        ? Optional.empty()
-                        : Optional.of(evacuation.paused() ? evacuation.withPaused(false, reason) : evacuation);
+            case PAUSE -> Optional.of(evacuation.paused() ? evacuation : evacuation.withPaused(true, reason));
+            case RESUME -> Optional.of(evacuation.paused() ? evacuation.withPaused(false, reason) : evacuation);
             case FAILBACK ->
                 evacuation.phase() == Phase.EVACUATED
                         ? Optional.of(

@@ -18,16 +18,10 @@ import java.util.stream.Stream;
 /** Decides the next step of an evacuation. */
 public final class EvacuationDecider {
 
-    /**
-     * Per primary, and many times the duration of a switchover. A primary that takes longer does not delay the traffic
-     * shift.
-     */
+    /** Per primary, and far longer than a switchover takes. A slower primary does not delay the traffic shift. */
     private static final Duration SWITCHOVER_TIMEOUT = Duration.ofMinutes(1);
 
-    /**
-     * Counted from the end of the hold time of a stage. An instance that is still not ready is considered broken or
-     * unschedulable.
-     */
+    /** Counted from the end of a stage's hold time. A slower instance is considered broken or unschedulable. */
     private static final Duration INSTANCE_START_TIMEOUT = Duration.ofMinutes(2);
 
     /**
@@ -70,21 +64,19 @@ public final class EvacuationDecider {
         if (evacuation.hasEnded()) {
             return withoutActions(evacuation);
         }
-        if (expectedControl()
-                .filter(setting -> !setting.equals(snapshot.control()))
-                .isPresent()) {
+        Optional<ControlSetting> expected = expectedControl();
+        if (expected.isPresent() && !expected.get().equals(snapshot.control())) {
             return withoutActions(evacuation.transitionTo(
                     Phase.ENDED,
-                    "the routing control of the region was changed outside " + "this evacuation and is left as it is",
+                    "the routing control of the region was changed outside this evacuation and is left as it is",
                     now));
         }
+        if (evacuation.drainsRegion() && hasRegionFailed()) {
+            return decideEvacuated("the region failed during the evacuation");
+        }
         return switch (evacuation.phase()) {
-            case MOVING_PRIMARIES ->
-                hasRegionFailed()
-                        ? decideEvacuated("the region failed during the evacuation")
-                        : decideMovingPrimaries();
-            case DRAINING ->
-                hasRegionFailed() ? decideEvacuated("the region failed during the evacuation") : decideDraining();
+            case MOVING_PRIMARIES -> decideMovingPrimaries();
+            case DRAINING -> decideDraining();
             case EVACUATED -> decideEvacuated();
             case FAILING_BACK -> hasRegionFailed() ? revertFailback() : decideFailingBack();
             case ENDED -> withoutActions(evacuation);
@@ -116,12 +108,10 @@ public final class EvacuationDecider {
 
     /** Failback has been requested, so it restarts automatically even if the evacuation was manual. */
     private Decision revertFailback() {
-        return new Decision(
-                evacuation
-                        .causedByFailure()
-                        .transitionTo(Phase.EVACUATED, "the region failed again during failback", now),
-                Optional.of(ControlSetting.OFF),
-                List.of());
+        Evacuation next = evacuation
+                .withCause(Cause.FAILURE)
+                .transitionTo(Phase.EVACUATED, "the region failed again during failback", now);
+        return new Decision(next, Optional.of(ControlSetting.OFF), List.of());
     }
 
     private Decision decideMovingPrimaries() {

@@ -3,6 +3,7 @@ package dev.holdfast.region.evacuation.decision;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.decision.ScalingDecider;
 import dev.holdfast.region.deployment.model.Application;
@@ -35,45 +36,39 @@ public final class EvacuationReadiness {
     public static List<ClusterId> unreadyApplications(Evacuation evacuation, ClusterState state, StateView view) {
         return view.resources(RegionResources.APPLICATION).stream()
                 .filter(application -> Optional.ofNullable(state.clusters().get(application.cluster()))
-                        .filter(clusterSnapshot -> hasNodesIn(evacuation.region(), clusterSnapshot))
-                        .filter(clusterSnapshot -> isUnready(application, clusterSnapshot, evacuation, view))
+                        .filter(cluster -> hasNodesIn(evacuation.region(), cluster))
+                        .filter(cluster -> isUnready(application, cluster, evacuation, view))
                         .isPresent())
                 .map(Application::cluster)
                 .toList();
     }
 
-    private static boolean hasNodesIn(RegionId region, ClusterState.ClusterSnapshot clusterSnapshot) {
-        return clusterSnapshot.nodes().stream().anyMatch(node -> node.region().equals(region));
+    private static boolean hasNodesIn(RegionId region, ClusterSnapshot cluster) {
+        return cluster.nodes().stream().anyMatch(node -> node.region().equals(region));
     }
 
     private static boolean isUnready(
-            Application application,
-            ClusterState.ClusterSnapshot clusterSnapshot,
-            Evacuation evacuation,
-            StateView view) {
+            Application application, ClusterSnapshot cluster, Evacuation evacuation, StateView view) {
         List<Scale> scales = Workloads.scalesOf(view, application.cluster());
         ApplicationSettings desired = application.settings().withScales(scales);
         Instant settled = view.now().minus(SCALING_SETTLE_TIME);
         return desired.regions().entrySet().stream()
-                .filter(regional -> isTrafficTarget(regional.getKey(), clusterSnapshot, evacuation))
-                .anyMatch(regional -> countReady(regional.getKey(), clusterSnapshot)
+                .filter(regional -> isTrafficTarget(regional.getKey(), cluster, evacuation))
+                .anyMatch(regional -> countReady(regional.getKey(), cluster)
                                 < regional.getValue().nodes()
                         || (regional.getValue().scaling().isPresent()
                                 && changeTimes(regional.getKey(), scales, evacuation)
                                         .anyMatch(settled::isBefore)));
     }
 
-    private static boolean isTrafficTarget(
-            RegionId region, ClusterState.ClusterSnapshot clusterSnapshot, Evacuation evacuation) {
+    private static boolean isTrafficTarget(RegionId region, ClusterSnapshot cluster, Evacuation evacuation) {
         boolean isEvacuated = region.equals(evacuation.region());
-        return evacuation.drainsRegion()
-                ? !isEvacuated && !clusterSnapshot.off().contains(region)
-                : isEvacuated;
+        return evacuation.drainsRegion() ? !isEvacuated && !cluster.off().contains(region) : isEvacuated;
     }
 
-    private static long countReady(RegionId region, ClusterState.ClusterSnapshot clusterSnapshot) {
-        return clusterSnapshot.nodes().stream()
-                .filter(node -> node.region().equals(region) && clusterSnapshot.couldTakeTraffic(node))
+    private static long countReady(RegionId region, ClusterSnapshot cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.region().equals(region) && cluster.couldTakeTraffic(node))
                 .count();
     }
 

@@ -25,8 +25,8 @@ public final class ImpactEstimator {
         Map<ClusterId, Integer> utilization = loads.utilizationAfterShift(region, 1);
         return new EvacuationImpact(
                 Math.toIntExact(state.clusters().values().stream()
-                        .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream()
-                                .filter(node -> RegionHealth.isExpectedToServe(clusterSnapshot, node)))
+                        .flatMap(cluster ->
+                                cluster.nodes().stream().filter(node -> RegionHealth.isExpectedToServe(cluster, node)))
                         .filter(node -> node.region().equals(region))
                         .count()),
                 loads.rate(region),
@@ -43,17 +43,16 @@ public final class ImpactEstimator {
     /** Considers only clusters that have a node in the region. */
     private static List<ClusterId> clustersLosingRedundancy(RegionId region, ClusterState state) {
         return state.clusters().values().stream()
-                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
-                        .anyMatch(node -> node.region().equals(region)))
-                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
+                .filter(cluster ->
+                        cluster.nodes().stream().anyMatch(node -> node.region().equals(region)))
+                .filter(cluster -> cluster.nodes().stream()
                                 .filter(node -> !node.region().equals(region))
-                                .filter(node -> clusterSnapshot
-                                        .healthOf(node.id())
+                                .filter(node -> cluster.healthOf(node.id())
                                         .filter(NodeHealth::routable)
                                         .isPresent())
                                 .count()
                         < MIN_REDUNDANT_NODES)
-                .map(clusterSnapshot -> clusterSnapshot.cluster().id())
+                .map(cluster -> cluster.cluster().id())
                 .sorted()
                 .toList();
     }
@@ -61,10 +60,10 @@ public final class ImpactEstimator {
     /** Returns the clusters whose primary is in the region. */
     public static List<ClusterId> primariesIn(RegionId region, ClusterState state) {
         return state.clusters().values().stream()
-                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
-                        .anyMatch(node ->
-                                node.region().equals(region) && clusterSnapshot.roleOf(node.id()) == NodeRole.PRIMARY))
-                .map(clusterSnapshot -> clusterSnapshot.cluster().id())
+                .filter(cluster -> cluster.nodes().stream()
+                        .anyMatch(
+                                node -> node.region().equals(region) && cluster.roleOf(node.id()) == NodeRole.PRIMARY))
+                .map(cluster -> cluster.cluster().id())
                 .sorted()
                 .toList();
     }

@@ -9,6 +9,7 @@ import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.load.TrafficRates;
@@ -66,19 +67,18 @@ public record RegionHealth(
     }
 
     public static RegionHealth of(RegionId region, Evidence evidence, Thresholds thresholds) {
-        RemoteObservers remoteObservers = new RemoteObservers(region, evidence);
+        RemoteObservers observers = new RemoteObservers(region, evidence);
         List<Node> nodes = evidence.state().clusters().values().stream()
-                .flatMap(clusterSnapshot ->
-                        clusterSnapshot.nodes().stream().filter(node -> isExpectedToServe(clusterSnapshot, node)))
+                .flatMap(cluster -> cluster.nodes().stream().filter(node -> isExpectedToServe(cluster, node)))
                 .filter(node -> node.region().equals(region))
                 .toList();
         List<Instant> down = nodes.stream()
-                .flatMap(node -> downSince(node, evidence.state(), remoteObservers).stream())
+                .flatMap(node -> downSince(node, evidence.state(), observers).stream())
                 .sorted()
                 .toList();
         int downThreshold = Math.max(MIN_DOWN_NODES, Math.ceilDiv(nodes.size() * thresholds.downPercent(), 100));
         RegionResponseRates responseRates = RegionResponseRates.of(region, evidence.state(), evidence.traffic());
-        Optional<Failure> failure = down.size() >= downThreshold && remoteObservers.hasQuorum()
+        Optional<Failure> failure = down.size() >= downThreshold && observers.hasQuorum()
                 ? Optional.of(new Failure(
                         "%d of its %d nodes are down".formatted(down.size(), nodes.size()),
                         Optional.of(down.get(downThreshold - 1))))
@@ -87,19 +87,19 @@ public record RegionHealth(
     }
 
     /** A node that is still starting and has never synchronized does not count as lost. */
-    static boolean isExpectedToServe(ClusterState.ClusterSnapshot clusterSnapshot, Node node) {
+    static boolean isExpectedToServe(ClusterSnapshot cluster, Node node) {
         return node.adminState() == AdminState.ENABLED
                 && node.synchronizedIn().isPresent()
-                && !clusterSnapshot.isInactiveSpare(node);
+                && !cluster.isInactiveSpare(node);
     }
 
-    private static Optional<Instant> downSince(Node node, ClusterState state, RemoteObservers remoteObservers) {
+    private static Optional<Instant> downSince(Node node, ClusterState state, RemoteObservers observers) {
         return Optional.ofNullable(state.clusters().get(node.cluster()))
-                .flatMap(clusterSnapshot -> clusterSnapshot.healthOf(node.id()))
+                .flatMap(cluster -> cluster.healthOf(node.id()))
                 .filter(health ->
                         health.decided().filter(HealthStatus.UNHEALTHY::equals).isPresent())
                 .map(NodeHealth::since)
-                .or(() -> remoteObservers.majorityDownSince(node.id()));
+                .or(() -> observers.majorityDownSince(node.id()));
     }
 
     private static Optional<Failure> errorRateFailure(RegionResponseRates responseRates, Thresholds thresholds) {
@@ -147,10 +147,7 @@ public record RegionHealth(
             return 2 * voting.size() > declared;
         }
 
-        /**
-         * Returns when a majority of the observers of the node first reported it as DOWN; empty if there is no such
-         * majority.
-         */
+        /** Returns when a majority of the node's observers first reported it as DOWN, if they have. */
         Optional<Instant> majorityDownSince(NodeId node) {
             List<NodeOpinion> known = opinions.getOrDefault(node, List.of());
             List<Instant> down = known.stream()

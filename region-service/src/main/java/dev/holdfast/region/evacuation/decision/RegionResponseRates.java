@@ -6,12 +6,7 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.load.TrafficRates;
 
-/**
- * The response rates of one region and of all others. Errors that occur everywhere are not attributed to the region.
- *
- * @param own the rate of the region
- * @param others the combined rate of the other regions
- */
+/** The response rates of one region and of all others combined, to recognize errors that occur everywhere. */
 public record RegionResponseRates(ResponseRate own, ResponseRate others) {
 
     public static final RegionResponseRates NONE = new RegionResponseRates(ResponseRate.NONE, ResponseRate.NONE);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param impact the impact as assessed when the evacuation started
  * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
+@RecordBuilder
 public record Evacuation(
         RegionId region,
         long number,
@@ -41,7 +43,8 @@ public record Evacuation(
         Optional<String> reason,
         Instant startedAt,
         Optional<Instant> endedAt,
-        Revision version) {
+        Revision version)
+        implements EvacuationBuilder.With {
 
     /** Why a region is evacuated. */
     public enum Cause {
@@ -100,103 +103,33 @@ public record Evacuation(
 
     /** Returns a copy in the next phase, with no stage started. */
     public Evacuation transitionTo(Phase next, String newStatus, Instant now) {
-        return new Evacuation(
-                region,
-                number,
-                cause,
-                plan,
-                next,
-                0,
-                now,
-                Optional.empty(),
-                Set.of(),
-                next != Phase.ENDED && paused,
-                newStatus,
-                impact,
-                startedBy,
-                reason,
-                startedAt,
-                next == Phase.ENDED ? Optional.of(now) : Optional.empty(),
-                version);
-    }
-
-    /** Returns a copy whose cause is a failure, regardless of who started the evacuation. */
-    public Evacuation causedByFailure() {
-        return with(Cause.FAILURE, stuck, version);
+        return with().phase(next)
+                .stage(0)
+                .since(now)
+                .healthySince(Optional.empty())
+                .stuck(Set.of())
+                .paused(next != Phase.ENDED && paused)
+                .status(newStatus)
+                .endedAt(next == Phase.ENDED ? Optional.of(now) : Optional.empty())
+                .build();
     }
 
     /** Returns a copy at the next stage, which starts now and is initially healthy. */
     public Evacuation atNextStage(String newStatus, Instant now) {
-        return with(stage + 1, now, Optional.of(now), paused, newStatus);
+        return restartTimer(newStatus, now).withStage(stage + 1).withHealthySince(Optional.of(now));
     }
 
     /** Returns a copy that no longer waits for the primary of {@code cluster}. */
     public Evacuation withStuckPrimary(ClusterId cluster) {
-        Set<ClusterId> all = Stream.concat(stuck.stream(), Stream.of(cluster)).collect(Collectors.toUnmodifiableSet());
-        return with(cause, all, version);
+        return withStuck(Stream.concat(stuck.stream(), Stream.of(cluster)).collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Returns a copy at the same stage with a new status, timed from {@code now}. */
     public Evacuation restartTimer(String newStatus, Instant now) {
-        return with(stage, now, healthySince, paused, newStatus);
-    }
-
-    public Evacuation withStatus(String newStatus) {
-        return with(stage, since, healthySince, paused, newStatus);
-    }
-
-    public Evacuation withHealthySince(Optional<Instant> when) {
-        return with(stage, since, when, paused, status);
+        return withSince(now).withStatus(newStatus);
     }
 
     public Evacuation withPaused(boolean newPaused, String newStatus) {
-        return with(stage, since, healthySince, newPaused, newStatus);
-    }
-
-    private Evacuation with(
-            int atStage, Instant newSince, Optional<Instant> newHealthySince, boolean newPaused, String newStatus) {
-        return new Evacuation(
-                region,
-                number,
-                cause,
-                plan,
-                phase,
-                atStage,
-                newSince,
-                newHealthySince,
-                stuck,
-                newPaused,
-                newStatus,
-                impact,
-                startedBy,
-                reason,
-                startedAt,
-                endedAt,
-                version);
-    }
-
-    public Evacuation withVersion(Revision newVersion) {
-        return with(cause, stuck, newVersion);
-    }
-
-    private Evacuation with(Cause newCause, Set<ClusterId> newStuck, Revision newVersion) {
-        return new Evacuation(
-                region,
-                number,
-                newCause,
-                plan,
-                phase,
-                stage,
-                since,
-                healthySince,
-                newStuck,
-                paused,
-                status,
-                impact,
-                startedBy,
-                reason,
-                startedAt,
-                endedAt,
-                newVersion);
+        return withPaused(newPaused).withStatus(newStatus);
     }
 }

@@ -63,7 +63,13 @@ final class RolloutSimulation {
         deployment = new Deployment(
                 new ClusterId("shop"),
                 2,
-                new Release("2", new Artifact(URI.create("http://a/b"), "0".repeat(64)), List.of("run"), Map.of()),
+                new Release(
+                        "2",
+                        Optional.of(new Artifact(URI.create("http://a/b"), "0".repeat(64))),
+                        List.of("run"),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty()),
                 plan,
                 DeploymentState.RUNNING,
                 rollouts,

@@ -11,6 +11,7 @@ import dev.holdfast.region.deployment.model.ApplicationSettings;
 import dev.holdfast.region.deployment.model.Container;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
+import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -44,7 +45,9 @@ class KubernetesDeployerTest {
         DesiredPods.Spec spec = new DesiredPods.Spec(
                 new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container), Optional.empty()),
                 new ApplicationSettings(
-                        Map.of(EU, new ApplicationSettings.RegionSettings(3, Map.of())),
+                        Map.of(
+                                EU,
+                                new ApplicationSettings.RegionSettings(3, Map.of(), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,
                         Duration.ofSeconds(5)),
                 ClusterSettings.DEFAULT,

@@ -97,7 +97,7 @@ class EvacuationDeciderTest {
                                     new ResponseRate(
                                             otherLoad.rate(), otherLoad.rate() * errorsElsewhere, Duration.ZERO))),
                     otherRegionHealthy,
-                    new RegionLoads(Map.of(SHOP, Map.of(EU, evacuatedLoad, US, otherLoad)), trafficKnown),
+                    new RegionLoads(Map.of(SHOP, Map.of(EU, evacuatedLoad, US, otherLoad)), Map.of(), trafficKnown),
                     unreadyApplications,
                     primaries));
             evacuation = decision.next();

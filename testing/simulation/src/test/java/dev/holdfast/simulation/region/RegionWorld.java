@@ -125,7 +125,13 @@ final class RegionWorld {
         return new Deployment(
                 SHOP,
                 number,
-                new Release("1", new Artifact(URI.create("http://a/b"), "0".repeat(64)), List.of("run"), Map.of()),
+                new Release(
+                        "1",
+                        Optional.of(new Artifact(URI.create("http://a/b"), "0".repeat(64))),
+                        List.of("run"),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty()),
                 new RolloutPlan(
                         new Strategy(type, 1, 0, steps, Duration.ofSeconds(20), Strategy.Analysis.DEFAULT),
                         List.of(),
@@ -426,7 +432,7 @@ final class RegionWorld {
                 control(id),
                 health,
                 hasOtherHealthyRegion(id),
-                new RegionLoads(Map.of(SHOP, loads), true),
+                new RegionLoads(Map.of(SHOP, loads), Map.of(), true),
                 underprovisionedClusters(running),
                 List.of()));
         if (decision.control().isEmpty() || setControl(id, decision.control().get(), "evacuation")) {
