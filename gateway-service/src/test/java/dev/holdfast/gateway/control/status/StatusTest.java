@@ -144,7 +144,8 @@ class StatusTest {
                 {"clusters": [{"id": "shop", "spares": {
                   "epoch": 2, "shortfall": 1,
                   "active": [{"spare": "node-2", "replacedNode": "node-1", "since": "2026-01-01T10:00:00Z"}],
-                  "activating": [{"spare": "node-3", "step": "PROMOTING", "blocked": "503"}]}}]}""");
+                  "activating": [{"spare": "node-3", "step": "PROMOTING",
+                                  "blocked": "the webhook has not succeeded; see the journal for details"}]}}]}""");
     }
 
     @Test

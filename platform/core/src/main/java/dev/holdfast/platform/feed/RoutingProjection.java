@@ -8,7 +8,9 @@ import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -105,24 +107,40 @@ final class RoutingProjection {
                 Map.of());
     }
 
+    /** The failure of a rollout or restart can quote the values of PostgreSQL parameters. */
     private static ClusterPrimary primary(ClusterPrimary stored) {
         return new ClusterPrimary(
                 stored.cluster(),
-                stored.record(),
+                stored.record()
+                        .with(MaintenanceTasks.NONE)
+                        .withBlocked(stored.record().blocked().map(RoutingProjection::rejection)),
                 stored.paused(),
                 stored.scheduled(),
                 HookRuns.NONE,
                 stored.version());
     }
 
+    /** A failed verification quotes the response of the hook or the agent. */
+    private static Rejection rejection(Rejection stored) {
+        return stored.code() == Rejection.Code.VERIFICATION_FAILED
+                ? new Rejection(stored.code(), "the new primary could not be verified; see the journal for details")
+                : stored;
+    }
+
     private static ClusterSpares spares(ClusterSpares stored) {
+        // The reason why a takeover is blocked quotes the response of the hook.
+        List<PendingSpareWork.Takeover> takeovers = stored.pendingWork().takeovers().stream()
+                .map(takeover -> takeover.blocked().isEmpty()
+                        ? takeover
+                        : takeover.blockedBy("the webhook has not succeeded; see the journal for details"))
+                .toList();
         return new ClusterSpares(
                 stored.cluster(),
                 stored.epoch(),
                 stored.active(),
                 stored.shortfall(),
                 stored.paused(),
-                new PendingSpareWork(stored.pendingWork().takeovers(), List.of(), List.of()),
+                new PendingSpareWork(takeovers, List.of(), List.of()),
                 stored.version());
     }
 }

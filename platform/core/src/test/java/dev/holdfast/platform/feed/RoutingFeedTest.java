@@ -22,8 +22,10 @@ import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -309,13 +311,31 @@ class RoutingFeedTest {
                 "",
                 Optional.of("SECRET"));
         PrimaryRecord record = PrimaryRecord.initial(new NodeId("db-1"), 1, SyncQuorum.NONE, Instant.EPOCH);
+        PendingSpareWork.Takeover takeover = new PendingSpareWork.Takeover(
+                1,
+                new NodeId("spare"),
+                Optional.empty(),
+                "",
+                PendingSpareWork.Step.FENCING,
+                Instant.EPOCH,
+                Optional.of("SECRET"));
+        MaintenanceTasks tasks = MaintenanceTasks.NONE.with(
+                new MaintenanceTasks.Rollout("digest", Set.of(), MaintenanceTasks.Rollout.Stage.STOPPED, "SECRET"));
         store.change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
                     .about(BLOG));
             change.put(new Cluster(BLOG, json.treeToValue(document, ClusterSettings.class), Revision.NONE));
-            change.put(
-                    ClusterSpares.none(BLOG).withPendingWork(new PendingSpareWork(List.of(), List.of(), List.of(run))));
-            return change.put(new ClusterPrimary(BLOG, record, Optional.empty(), Revision.NONE)
+            change.put(ClusterSpares.none(BLOG)
+                    .withPendingWork(new PendingSpareWork(List.of(takeover), List.of(), List.of(run))));
+            return change.put(new ClusterPrimary(
+                            BLOG,
+                            record.with(tasks)
+                                    .transitionTo(
+                                            FailoverPhase.BLOCKED,
+                                            Instant.EPOCH,
+                                            Optional.of(new Rejection(Rejection.Code.VERIFICATION_FAILED, "SECRET"))),
+                            Optional.empty(),
+                            Revision.NONE)
                     .withHooks(HookRuns.NONE.with(List.of(run))));
         });
 
@@ -330,7 +350,10 @@ class RoutingFeedTest {
             assertThat(settings.webhook()).isPresent();
             assertThat(settings.postgresql().orElseThrow().listeners().readWrite())
                     .contains(5000);
-            assertThat(blog.primary().map(ClusterPrimary::record)).contains(record);
+            PrimaryRecord received = blog.primary().orElseThrow().record();
+            assertThat(received.blocked().map(Rejection::code)).contains(Rejection.Code.VERIFICATION_FAILED);
+            assertThat(received)
+                    .isEqualTo(record.transitionTo(FailoverPhase.BLOCKED, Instant.EPOCH, received.blocked()));
         });
     }
 }
