@@ -5,9 +5,12 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /** Tracks the state of each control replica that is being followed, and decides which to route by. Not thread-safe. */
 final class FeedState {
@@ -19,11 +22,19 @@ final class FeedState {
         static final Position START = new Position("", ClusterState.EMPTY);
     }
 
+    /** How long the sources have to confirm the applied state before a single source can roll it back. */
+    static final Duration ROLLBACK_GRACE = Duration.ofSeconds(5);
+
     private final Map<URI, Position> positions = new HashMap<>();
+    private final LongSupplier nanoClock;
     private ClusterState applied;
 
-    FeedState(ClusterState initial) {
+    /** When a source was first behind the applied state; empty if a source has confirmed that state since. */
+    private OptionalLong disputedAtNanos = OptionalLong.empty();
+
+    FeedState(ClusterState initial, LongSupplier nanoClock) {
         this.applied = initial;
+        this.nanoClock = nanoClock;
     }
 
     Position position(URI source) {
@@ -44,21 +55,34 @@ final class FeedState {
         ClusterState received = merge(update.snapshot() ? ClusterState.EMPTY : previous, update);
         positions.put(source, new Position(update.stream(), received));
         if (received.revision().isAfter(applied.revision())) {
-            applied = received;
-            return Optional.of(received);
+            return apply(received);
         }
-        if (received.equals(applied) || !applied.equals(appliedAtPoll)) {
+        if (received.equals(applied)) {
+            disputedAtNanos = OptionalLong.empty();
+            return Optional.empty();
+        }
+        if (!applied.equals(appliedAtPoll)) {
             return Optional.empty();
         }
         // The replica is lagging, or the store was rolled back. Only a snapshot is checked against the store.
-        if (update.snapshot() && !isContradicted(received)) {
-            applied = received;
-            return Optional.of(received);
+        long now = nanoClock.getAsLong();
+        long disputedAt = disputedAtNanos.orElse(now);
+        disputedAtNanos = OptionalLong.of(disputedAt);
+        boolean graceExpired = now - disputedAt >= ROLLBACK_GRACE.toNanos();
+        if (update.snapshot() && (graceExpired || positions.size() > 1) && !isContradicted(received)) {
+            return apply(received);
         }
-        if (!update.snapshot() && received.revision().equals(previous.revision())) {
+        // Request a snapshot, but not from a replica that lags briefly behind a busy store.
+        if (!update.snapshot() && (graceExpired || received.revision().equals(previous.revision()))) {
             forget(source);
         }
         return Optional.empty();
+    }
+
+    private Optional<ClusterState> apply(ClusterState received) {
+        applied = received;
+        disputedAtNanos = OptionalLong.empty();
+        return Optional.of(received);
     }
 
     /** A replica may have checked its snapshot against a former primary of the store. */

@@ -6,8 +6,10 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.client.CallFailures;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import tools.jackson.databind.ObjectReader;
 public final class FeedTransport {
 
     private static final int MAX_ERROR_BYTES = 4096;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1000;
 
     private final Supplier<List<URI>> addresses;
     private final Optional<String> token;
@@ -48,15 +51,24 @@ public final class FeedTransport {
         return addresses.get();
     }
 
-    /** Sends one poll. The timeout applies to the connection and to each read, so a large snapshot may take longer. */
+    /**
+     * Sends one poll. The timeout applies to each read, so a large snapshot may take longer.
+     *
+     * @throws SocketTimeoutException only if the replica accepted the connection
+     */
     RoutingUpdate send(URI address, RoutingPoll poll, Duration timeout) throws IOException {
         URI url = URI.create(address.toString().replaceFirst("/+$", "") + RoutingUpdate.PATH + "?" + poll.query());
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
+        connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
         connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Accept", "application/json");
         token.ifPresent(value -> connection.setRequestProperty("Authorization", "Bearer " + value));
+        try {
+            connection.connect();
+        } catch (SocketTimeoutException e) {
+            throw new ConnectException(e.getMessage());
+        }
         int status = connection.getResponseCode();
         if (status != HttpURLConnection.HTTP_OK) {
             try (InputStream body = connection.getErrorStream()) {

@@ -4,6 +4,7 @@ import dev.holdfast.api.RoutingPoll;
 import dev.holdfast.api.RoutingUpdate;
 import dev.holdfast.model.state.ClusterState;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ public final class RoutingFeedClient implements AutoCloseable {
     private static final int SOURCES = 2;
     private static final Duration TIMEOUT = RoutingPoll.HOLD.multipliedBy(2);
 
-    /** Applies to a replica that failed recently, so that the gateway makes progress even if all replicas are slow. */
+    /** Applies after a read timeout, so that the gateway makes progress even if all replicas are slow. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
@@ -54,7 +55,7 @@ public final class RoutingFeedClient implements AutoCloseable {
     private final Map<URI, Failure> failures = new HashMap<>();
     private volatile boolean closed;
 
-    private record Failure(long atNanos, String reason) {}
+    private record Failure(long atNanos, String reason, boolean readTimedOut) {}
 
     /**
      * Creates the client.
@@ -72,7 +73,7 @@ public final class RoutingFeedClient implements AutoCloseable {
         this.gatewayId = gatewayId;
         this.transport = transport;
         this.state = initial;
-        this.feed = new FeedState(initial);
+        this.feed = new FeedState(initial, nanoClock);
         this.threads = threads;
         this.nanoClock = nanoClock;
     }
@@ -157,7 +158,8 @@ public final class RoutingFeedClient implements AutoCloseable {
         synchronized (this) {
             applied = state;
             position = feed.position(source);
-            timeout = failures.containsKey(source) ? RETRY_TIMEOUT : TIMEOUT;
+            Failure failure = failures.get(source);
+            timeout = failure != null && failure.readTimedOut() ? RETRY_TIMEOUT : TIMEOUT;
         }
         RoutingPoll poll = new RoutingPoll(
                 gatewayId,
@@ -199,7 +201,10 @@ public final class RoutingFeedClient implements AutoCloseable {
         claimed.remove(source);
         connected.remove(source);
         feed.forget(source);
-        Failure failure = new Failure(nanoClock.getAsLong(), cause.toString());
+        // The JSON parser wraps a timeout that occurs within the body.
+        boolean readTimedOut =
+                cause instanceof SocketTimeoutException || cause.getCause() instanceof SocketTimeoutException;
+        Failure failure = new Failure(nanoClock.getAsLong(), cause.toString(), readTimedOut);
         Failure previous = failures.put(source, failure);
         if (!closed && (previous == null || !previous.reason().equals(failure.reason()))) {
             log.warn(

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,8 @@ class FeedStateTest {
     private static final URI B = URI.create("http://b");
     private static final ClusterState CURRENT = state(10, "shop");
 
-    private final FeedState feed = new FeedState(CURRENT);
+    private final AtomicLong nanos = new AtomicLong();
+    private final FeedState feed = new FeedState(CURRENT, nanos::get);
 
     private static ClusterState state(long revision, String... clusters) {
         return new ClusterState(
@@ -78,10 +80,41 @@ class FeedStateTest {
     }
 
     @Test
-    void followsRestoreToLowerOrSameRevision() {
+    void followsRestoreToLowerOrSameRevisionAfterGracePeriod() {
+        assertThat(feed.accept(A, snapshot(state(10, "blog")), CURRENT)).isEmpty();
+        passGracePeriod();
         assertThat(feed.accept(A, snapshot(state(10, "blog")), CURRENT)).contains(state(10, "blog"));
+
+        assertThat(feed.accept(A, snapshot(state(5, "wiki")), state(10, "blog")))
+                .isEmpty();
+        passGracePeriod();
         assertThat(feed.accept(A, snapshot(state(5, "wiki")), state(10, "blog")))
                 .contains(state(5, "wiki"));
+    }
+
+    @Test
+    void ignoresFormerStorePrimaryWhileOtherSourceReconnects() {
+        passGracePeriod();
+        assertThat(feed.accept(B, snapshot(state(5, "shop")), CURRENT)).isEmpty();
+        passGracePeriod();
+        assertThat(feed.accept(A, snapshot(CURRENT), CURRENT)).isEmpty();
+        feed.forget(A);
+
+        assertThat(feed.accept(B, snapshot(state(5, "shop")), CURRENT)).isEmpty();
+    }
+
+    @Test
+    void requestsAnotherSnapshotAfterRestoreOfBusyStore() {
+        assertThat(feed.accept(A, snapshot(state(5, "blog")), CURRENT)).isEmpty();
+        passGracePeriod();
+
+        assertThat(feed.accept(A, delta(state(6)), CURRENT)).isEmpty();
+        assertThat(feed.position(A)).isEqualTo(FeedState.Position.START);
+        assertThat(feed.accept(A, snapshot(state(7, "blog")), CURRENT)).contains(state(7, "blog"));
+    }
+
+    private void passGracePeriod() {
+        nanos.addAndGet(FeedState.ROLLBACK_GRACE.toNanos());
     }
 
     @Test
