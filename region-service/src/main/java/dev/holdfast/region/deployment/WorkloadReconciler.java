@@ -16,6 +16,7 @@ import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.load.TrafficRates;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +70,8 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
 
     private record ApplicationKey(ClusterId id) implements Key {}
 
-    /** An inventory, with the change count and the grant of the lease at which it was read. */
-    private record Loaded(WorkloadInventory inventory, long changes, long fencingToken) {}
+    /** An inventory, with the change count and the grant of the lease at which it was read and submitted. */
+    private record Loaded(WorkloadInventory inventory, long changes, long fencingToken, Instant submittedAt) {}
 
     /** The in-memory state of one application. */
     private final class ApplicationState {
@@ -163,10 +164,16 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     private WorkloadInventory refreshInventory(ReconcileContext context) {
         long current = changes.get();
         Optional<Loaded> before = cachedInventory(context);
+        // If the reload fails, hosts are not polled, so no application may be decided on the old inventory.
+        loaded = null;
+        if (before.isEmpty()) {
+            // Polling has paused, and that time must not count toward the loss of a host.
+            hosts.submit(List.of());
+        }
         WorkloadInventory inventory = before.filter(last -> last.changes() == current)
                 .map(Loaded::inventory)
                 .orElseGet(() -> reload(before.map(Loaded::inventory)));
-        loaded = new Loaded(inventory, current, context.lease().fencingToken());
+        loaded = new Loaded(inventory, current, context.lease().fencingToken(), context.now());
         hosts.submit(inventory.workloads().isEmpty() ? List.of() : inventory.hosts());
         kubernetes.submit(inventory.pods(), () -> controller.holdsLease(INVENTORY));
         gateways.poll(inventory.workloads().values().stream()
@@ -187,8 +194,12 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     }
 
     private void reconcileApplication(ClusterId id, ReconcileContext context) {
-        WorkloadInventory inventory =
-                cachedInventory(context).map(Loaded::inventory).orElseGet(() -> refreshInventory(context));
+        // Hosts must also be polled while the inventory key backs off after a failure.
+        Instant overdue = context.now().minus(interval.multipliedBy(3));
+        WorkloadInventory inventory = cachedInventory(context)
+                .filter(last -> last.submittedAt().isAfter(overdue))
+                .map(Loaded::inventory)
+                .orElseGet(() -> refreshInventory(context));
         RuntimeException failure = inventory.failures().get(id);
         if (failure != null) {
             changes.incrementAndGet();

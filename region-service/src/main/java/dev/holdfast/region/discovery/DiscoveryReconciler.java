@@ -14,7 +14,10 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,12 +27,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Synchronizes the nodes of each cluster with Kubernetes endpoints, on one replica at a time. Nodes are left unchanged
  * while Kubernetes is unreachable.
  */
 final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(DiscoveryReconciler.class);
 
     private static final String ACTOR = "region-service";
     private static final String NAME = "discovery";
@@ -80,9 +87,19 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
 
     @Override
     public Duration reconcile(ClusterId cluster, ReconcileContext context) {
-        watches.forEach(watcher -> watcher.discoveredNodes(cluster)
-                .ifPresent(found -> reconcileRegion(cluster, watcher.region(), found, context)));
-        return interval;
+        Duration delay = interval;
+        for (EndpointSliceWatcher watcher : watches) {
+            try {
+                watcher.discoveredNodes(cluster)
+                        .ifPresent(found -> reconcileRegion(cluster, watcher.region(), found, context));
+            } catch (LeaseLostException | StaleVersionException | StoreUnavailableException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                log.error("Discovery of cluster {} failed in region {}", cluster, watcher.region(), e);
+                delay = context.backOff();
+            }
+        }
+        return delay;
     }
 
     private void reconcileRegion(

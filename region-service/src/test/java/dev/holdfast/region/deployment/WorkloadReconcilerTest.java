@@ -308,6 +308,27 @@ class WorkloadReconcilerTest {
         assertAllInstancesServe(1);
     }
 
+    @Test
+    void doesNotCountPauseInPollingTowardLossOfHost() {
+        deploy(1);
+        runTicks(10);
+        List<Instance> before = instances();
+        agents.makeUnreachable(agent(1));
+        store.change(change -> {
+            change.record(entry(EventType.NODE_BECAME_UNHEALTHY));
+            before.stream()
+                    .filter(instance -> instance.host().equals(new HostId("host-1")))
+                    .forEach(instance ->
+                            change.put(unhealthy(change.health(instance.node()).orElseThrow())));
+            return true;
+        });
+
+        clock.advance(LOST_AFTER.multipliedBy(2));
+        runTicks(2);
+
+        assertThat(instances()).isEqualTo(before);
+    }
+
     private static TrafficRates trafficAt(double perSecond) {
         return new TrafficRates(
                 Map.of(SHOP, Map.of(NORTH, new ResponseRate(perSecond, 0, Duration.ZERO))),

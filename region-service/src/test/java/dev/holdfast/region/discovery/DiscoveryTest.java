@@ -32,12 +32,14 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.File;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,7 @@ class DiscoveryTest {
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(new SettableClock());
 
     private final InstrumentedStore instrumented = new InstrumentedStore(store);
+    private final List<DiscoveryReconciler> started = new ArrayList<>();
 
     @SuppressWarnings("NullAway.Init") // Injected by the extension.
     private KubernetesClient client;
@@ -69,11 +72,19 @@ class DiscoveryTest {
             change.put(cluster("other"));
             return change.put(node("by-hand", "shop", "eu", "a"));
         });
+        startWatching("eu");
+    }
+
+    private void startWatching(String... regions) {
         reconciler = new DiscoveryReconciler(
                 new ReconcilerRuntime(instrumented, store, "me", System::nanoTime, new SimpleMeterRegistry()),
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
-                changed -> List.of(new EndpointSliceWatcher(new RegionId("eu"), client, Optional.empty(), changed)),
+                changed -> Stream.of(regions)
+                        .map(region ->
+                                new EndpointSliceWatcher(new RegionId(region), client, Optional.empty(), changed))
+                        .toList(),
                 Duration.ofMillis(200));
+        started.add(reconciler);
         reconciler.start();
         reconciler.controller().start();
     }
@@ -81,7 +92,7 @@ class DiscoveryTest {
     @AfterEach
     void stop() {
         reconciler.controller().stop();
-        reconciler.close();
+        started.forEach(DiscoveryReconciler::close);
     }
 
     private static Endpoint pod(String name, String address, boolean terminating) {
@@ -187,6 +198,28 @@ class DiscoveryTest {
 
         await().until(() -> store.<Optional<Node>>read(view -> view.node(new NodeId("web-x2")))
                 .isPresent());
+    }
+
+    @Test
+    void failureInOneRegionDoesNotBlockOtherRegions() {
+        reconciler.controller().stop();
+        store.change(change -> {
+            change.record(entry(EventType.CLUSTER_DECLARED));
+            return change.put(region("us", "a", "b"));
+        });
+        instrumented.beforeCommit(change -> {
+            if (change.nodesOf(SHOP).stream()
+                    .anyMatch(node -> node.region().value().equals("us"))) {
+                throw new IllegalStateException("refused");
+            }
+        });
+        publishEndpoints("shop", pod("web-x1", "10.1.0.1", false));
+
+        startWatching("us", "eu");
+        awaitNodes("by-hand", "web-x1");
+        publishEndpoints("shop", pod("web-x1", "10.1.0.1", false), pod("web-x2", "10.1.0.2", false));
+
+        awaitNodes("by-hand", "web-x1", "web-x2");
     }
 
     @Test
