@@ -106,6 +106,10 @@ services:
   health:
     <<: *holdfast
     image: holdfast/health-service:dev
+    # health-service needs no service token.
+    environment:
+      HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
+      HOLDFAST_STORE_PASSWORD: $${store-password}
     build:
       context: .
       target: service
