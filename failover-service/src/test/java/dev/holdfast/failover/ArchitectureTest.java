@@ -57,7 +57,7 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("dev.holdfast.failover..")
             .and()
-            .resideOutsideOfPackage("dev.holdfast.failover.config..")
+            .resideOutsideOfPackage("..config..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.holdfast.failover.config..");

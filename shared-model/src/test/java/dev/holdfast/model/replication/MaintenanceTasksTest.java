@@ -2,17 +2,13 @@ package dev.holdfast.model.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.postgres.ServerParameters;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
 
 class MaintenanceTasksTest {
-
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
 
     @Test
     void digestDistinguishesParametersRegardlessOfOrder() {
