@@ -43,7 +43,7 @@ public final class RoutingFeedServer implements AutoCloseable {
     public RoutingFeedServer(ClusterStateStore store) {
         feed = new RoutingFeed(store, Optional.empty(), () -> UUID.randomUUID().toString(), System::nanoTime);
         try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
