@@ -175,7 +175,7 @@ function renderNotices() {
     notices.push({ id: "connection", text: "This gateway is unreachable. Showing the status as of " + new Date(session.lastReceivedAt).toLocaleTimeString() + "." });
   }
   if (!session.storeReachable) {
-    notices.push({ id: "store", text: "The cluster state store is unreachable. Routing continues with the last known state, which is shown here." });
+    notices.push({ id: "store", text: "The state store or the control services are unreachable. Routing continues with the last known state, which is shown here." });
   }
   if (session.status && session.status.globalPause) {
     notices.push({

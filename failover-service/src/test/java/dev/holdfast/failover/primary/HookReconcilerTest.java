@@ -58,8 +58,11 @@ class HookReconcilerTest {
     }
 
     private FailoverHook hook(String name, When when, OnFailure onFailure) {
-        return new FailoverHook(
-                name, server.url("/" + name), when, Duration.ofMillis(500), onFailure, Optional.empty());
+        return hook(name, when, onFailure, Duration.ofMillis(500));
+    }
+
+    private FailoverHook hook(String name, When when, OnFailure onFailure, Duration timeout) {
+        return new FailoverHook(name, server.url("/" + name), when, timeout, onFailure, Optional.empty());
     }
 
     private void declare(FailoverHook... hooks) {
@@ -101,7 +104,10 @@ class HookReconcilerTest {
     void switchoverStopsPrimaryOnlyAfterBeforeHooksRespond() throws InterruptedException {
         CountDownLatch hookCalled = new CountDownLatch(1);
         CountDownLatch mayRespond = new CountDownLatch(1);
-        declare(hook("ask", When.BEFORE, OnFailure.ABORT), hook("tell", When.AFTER, OnFailure.CONTINUE));
+        // The test withholds the response while it inspects the cluster, which must not time the hook out.
+        declare(
+                hook("ask", When.BEFORE, OnFailure.ABORT, Duration.ofSeconds(30)),
+                hook("tell", When.AFTER, OnFailure.CONTINUE));
         startReplica();
         long epoch = clusters.epoch(DB);
         List<Boolean> fencedDuringHook = new ArrayList<>();

@@ -2,7 +2,6 @@ package dev.holdfast.region.store;
 
 import static dev.holdfast.region.store.RegionResources.DEPLOYMENT;
 import static dev.holdfast.region.store.RegionResources.HOST;
-import static dev.holdfast.region.store.RegionResources.INSTANCE;
 import static dev.holdfast.region.store.RegionResources.POD_SET;
 import static dev.holdfast.region.store.RegionResources.SCALE;
 
@@ -48,7 +47,7 @@ public final class Workloads {
 
     /** Returns the application's instances, ordered by node ID. */
     public static List<Instance> instancesOf(StateView view, ClusterId application) {
-        return view.resources(INSTANCE).stream()
+        return view.resources(RegionResources.INSTANCE).stream()
                 .filter(instance -> instance.application().equals(application))
                 .toList();
     }
@@ -69,7 +68,7 @@ public final class Workloads {
         }
         Set<HostId> hosts = change.resources(HOST).stream().map(Host::id).collect(Collectors.toSet());
         Map<HostPort, NodeId> ports = new HashMap<>();
-        change.resources(INSTANCE)
+        change.resources(RegionResources.INSTANCE)
                 .forEach(stored -> ports.put(new HostPort(stored.host(), stored.port()), stored.node()));
         for (Instance instance : instances) {
             if (!hosts.contains(instance.host())) {
@@ -83,7 +82,7 @@ public final class Workloads {
             }
         }
         return instances.stream()
-                .map(instance -> change.put(INSTANCE, instance))
+                .map(instance -> change.put(RegionResources.INSTANCE, instance))
                 .toList();
     }
 
@@ -93,7 +92,7 @@ public final class Workloads {
      * @throws IllegalStateException if the host has instances
      */
     public static void deleteHost(StateChange change, HostId host) {
-        if (change.resources(INSTANCE).stream()
+        if (change.resources(RegionResources.INSTANCE).stream()
                 .anyMatch(instance -> instance.host().equals(host))) {
             throw new IllegalStateException("host " + host + " still has instances");
         }
