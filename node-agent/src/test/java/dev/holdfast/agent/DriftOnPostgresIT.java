@@ -2,7 +2,6 @@ package dev.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
@@ -297,7 +296,8 @@ class DriftOnPostgresIT {
         primary.execute(1, 4, resumeAtStandbysPosition());
 
         crashPrimary();
-        FileTree.delete(primary.data());
+        // One rename, because the agent recreates standby.signal in a directory that is deleted file by file.
+        Files.move(primary.data(), tempDirectory.resolve("replaced"));
         Files.move(snapshot, primary.data());
         CommandResponse resumed = send(primary, 1, 5, resumeAtStandbysPosition());
 
