@@ -41,6 +41,9 @@ final class Fleet implements AutoCloseable {
     private static final List<String> ZONES = List.of("a", "b", "c");
     private static final String TOKEN = "benchmark";
 
+    /** Clusters are polled at the full rate until they are steady. Hundreds of them at once overload two cores. */
+    private static final int MAX_BOOTSTRAPPING = 12;
+
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int storePort = FreePort.find();
@@ -131,6 +134,9 @@ final class Fleet implements AutoCloseable {
             // One cluster fails over more often than flap protection allows by default.
             Object postgresql = Map.of("failover", Map.of("flapping", Map.of("limit", 1000)));
             put("/api/v1/clusters/" + id(number), Map.of("postgresql", postgresql, "nodes", declarations));
+            if (number >= MAX_BOOTSTRAPPING) {
+                awaitSteady(number - MAX_BOOTSTRAPPING);
+            }
         }
         for (int number = 0; number < size; number++) {
             awaitSteady(number);
