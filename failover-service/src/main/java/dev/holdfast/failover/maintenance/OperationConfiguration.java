@@ -1,5 +1,12 @@
 package dev.holdfast.failover.maintenance;
 
+import dev.holdfast.platform.operation.OperationHandler;
+import dev.holdfast.platform.operation.OperationTypes;
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.access.AccessSettings;
@@ -66,16 +73,23 @@ class OperationConfiguration {
     }
 
     @Bean
+    OperationTypes nodeOperationTypes(ActionExecutor actions, OperationSettings settings) {
+        return new OperationTypes(actions.handlers(settings.toTimeouts()));
+    }
+
+    @Bean
     Controller<OperationId> operationController(
             ReconcilerRuntime runtime,
             ClusterStateReplica replica,
-            ActionExecutor actions,
+            List<OperationTypes> types,
             OperationSettings settings) {
+        Map<String, Function<Operation, OperationHandler<?>>> handlers = new HashMap<>();
+        types.forEach(feature -> handlers.putAll(feature.handlers()));
         OperationEngine engine = new OperationEngine(
                 runtime,
                 () -> replica.state().revision(),
                 new OperationEngine.Options("failover-service", settings.tickInterval(), settings.resumeGrace()),
-                actions.handlers(settings.toTimeouts()));
+                handlers);
         Controller<OperationId> controller = runtime.newController(
                 new ControllerOptions("operations", 2, settings.leaseTimeToLive(), settings.retryDelay()), engine);
         replica.onChange(_ -> controller.wakeAll());

@@ -51,6 +51,7 @@ public enum ProblemCode implements ProblemType {
     NODE_IS_PRIMARY(409, "The node is its cluster's primary"),
     WRONG_KIND_OF_CLUSTER(409, "The cluster type does not support this action"),
     WRONG_NODE(409, "The command is for another node"),
+    REPOSITORY_UNAVAILABLE(409, "The backup repository cannot be read"),
     WRONG_HOST(409, "The request is for another host"),
     COMMAND_IN_PROGRESS(409, "Another command is in progress"),
     INSTANCE_SPEC_CONFLICT(409, "The instance already has a different spec"),

@@ -1,5 +1,6 @@
 package dev.holdfast.model.policy;
 
+import dev.holdfast.model.backup.BackupSettings;
 import static java.util.Objects.requireNonNullElse;
 
 import jakarta.validation.Valid;
@@ -24,6 +25,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param failover the failover policy
  * @param listeners the gateway ports that accept connections for the cluster
  * @param parameters server parameters by name; default: none
+ * @param backup enables backups and WAL archiving; default: disabled
+ * @param bootstrap what happens if no node has a database; default {@code INITDB}
  */
 public record PostgresSettings(
         @Valid FailoverPolicy failover,
@@ -33,7 +36,9 @@ public record PostgresSettings(
         Map<
                         @Pattern(regexp = PARAMETER_NAME_PATTERN, message = "must be a valid parameter name") String,
                         @NotNull @Size(max = MAX_VALUE_LENGTH) String>
-                parameters) {
+                parameters,
+        Optional<@Valid BackupSettings> backup,
+        Bootstrap bootstrap) {
 
     /** Sufficient in practice; PostgreSQL has between 300 and 400 parameters in total. */
     public static final int MAX_PARAMETERS = 200;
@@ -49,8 +54,22 @@ public record PostgresSettings(
     public PostgresSettings {
         failover = requireNonNullElse(failover, FailoverPolicy.DEFAULT);
         listeners = requireNonNullElse(listeners, Listeners.NONE);
+        bootstrap = requireNonNullElse(bootstrap, Bootstrap.INITDB);
         // A value may be null in the document. Validation reports that later.
         parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));
+    }
+
+    /** Creates settings without backups. */
+    public PostgresSettings(FailoverPolicy failover, Listeners listeners, Map<String, String> parameters) {
+        this(failover, listeners, parameters, Optional.empty(), Bootstrap.INITDB);
+    }
+
+    /** How a cluster gets its database if no node has one. */
+    public enum Bootstrap {
+        /** An empty database is created. */
+        INITDB,
+        /** The cluster waits for a restore. */
+        RESTORE
     }
 
     /** Creates settings without server parameters. */
@@ -65,7 +84,24 @@ public record PostgresSettings(
     }
 
     public PostgresSettings with(FailoverPolicy policy) {
-        return new PostgresSettings(policy, listeners, parameters);
+        return new PostgresSettings(policy, listeners, parameters, backup, bootstrap);
+    }
+
+    public PostgresSettings withBackup(Optional<BackupSettings> newBackup) {
+        return new PostgresSettings(failover, listeners, parameters, newBackup, bootstrap);
+    }
+
+    /** Returns a copy with secrets masked. */
+    public PostgresSettings withMaskedSecrets() {
+        return with(failover.withMaskedSecrets())
+                .withBackup(backup.map(settings -> settings.withRepository(settings.repository().withMaskedSecrets())));
+    }
+
+    /** Returns the declared parameters together with those that WAL archiving needs. */
+    public Map<String, String> effectiveParameters() {
+        Map<String, String> all = new TreeMap<>(backup.isPresent() ? BackupSettings.PARAMETERS : Map.of());
+        all.putAll(parameters);
+        return all;
     }
 
     /**

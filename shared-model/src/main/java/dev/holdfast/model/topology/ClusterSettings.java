@@ -1,5 +1,6 @@
 package dev.holdfast.model.topology;
 
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.RestartHook;
@@ -122,8 +123,7 @@ public record ClusterSettings(
         return toBuilder()
                 .check(check.withMaskedSecret())
                 .restart(restart.map(RestartHook::withMaskedSecret))
-                .postgresql(postgresql.map(
-                        settings -> settings.with(settings.failover().withMaskedSecrets())))
+                .postgresql(postgresql.map(PostgresSettings::withMaskedSecrets))
                 .webhook(webhook.map(settings -> settings.withMaskedSecret()
                         .with(settings.toFailoverPolicy().withMaskedSecrets().hooks())))
                 .build();
@@ -136,5 +136,10 @@ public record ClusterSettings(
                         settings -> settings.with(settings.failover().with(hooks))))
                 .webhook(webhook.map(settings -> settings.with(hooks)))
                 .build();
+    }
+
+    /** Returns the backup settings; empty unless this is a PostgreSQL cluster with backups. */
+    public Optional<BackupSettings> backup() {
+        return postgresql.flatMap(PostgresSettings::backup);
     }
 }

@@ -26,7 +26,8 @@ public enum UpstreamService {
             "nodes",
             "parameters",
             "reload",
-            "spares");
+            "spares",
+"backups");
 
     private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");
 
@@ -74,7 +75,7 @@ public enum UpstreamService {
                     "evacuations",
                     "region-matrix" -> Optional.of(REGION);
             case "observers" -> Optional.of(HEALTH);
-            case "operations", "failovers" -> Optional.of(FAILOVER);
+            case "operations", "failovers", "restores", "snapshots", "dr-plans", "drills" -> Optional.of(FAILOVER);
             default -> Optional.empty();
         };
     }

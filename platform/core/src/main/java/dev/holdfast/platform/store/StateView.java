@@ -131,6 +131,9 @@ public interface StateView {
     List<Operation> operations(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before, int limit);
 
+    /** Like {@link #operations}, for the operations of one type. */
+    List<Operation> operationsOfType(String type, Optional<ClusterId> cluster, Optional<Revision> before, int limit);
+
     /** Returns the stored response for this idempotency key, if any. */
     Optional<IdempotencyRecord> idempotencyRecord(String service, String key);
 

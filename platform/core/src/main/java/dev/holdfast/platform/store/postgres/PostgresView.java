@@ -281,6 +281,14 @@ class PostgresView implements StateView {
     }
 
     @Override
+    public List<Operation> operationsOfType(
+            String type, Optional<ClusterId> cluster, Optional<Revision> before, int limit) {
+        Specification<OperationRow> matching = OperationRow.filterSpecification(cluster, Optional.empty(), before)
+                .and((row, _, criteria) -> criteria.equal(row.get("type"), type));
+        return map(findLatest(tables.operations(), matching, "version", limit), OperationRow::toOperation);
+    }
+
+    @Override
     public Optional<IdempotencyRecord> idempotencyRecord(String service, String key) {
         return jdbc.sql("SELECT * FROM idempotency_key WHERE service = :service AND key = :key")
                 .param("service", service)

@@ -279,6 +279,15 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
+    public List<Operation> operationsOfType(
+            String type, Optional<ClusterId> cluster, Optional<Revision> before, int limit) {
+        return operations(cluster, Optional.empty(), before, Integer.MAX_VALUE).stream()
+                .filter(operation -> operation.type().equals(type))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
     public List<Operation> operations(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before, int limit) {
         return tables().operations.values().stream()

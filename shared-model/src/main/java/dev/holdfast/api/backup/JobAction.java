@@ -1,0 +1,64 @@
+package dev.holdfast.api.backup;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.model.policy.ConsistencyCheck;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/** What a job does. No job changes the node's data directory or role. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "job")
+@JsonSubTypes({
+    @JsonSubTypes.Type(value = JobAction.TakeBackup.class, name = "TAKE_BACKUP"),
+    @JsonSubTypes.Type(value = JobAction.ApplyRetention.class, name = "APPLY_RETENTION"),
+    @JsonSubTypes.Type(value = JobAction.ReleaseSnapshot.class, name = "RELEASE_SNAPSHOT"),
+    @JsonSubTypes.Type(value = JobAction.ArchiveWal.class, name = "ARCHIVE_WAL"),
+    @JsonSubTypes.Type(value = JobAction.VerifyBackup.class, name = "VERIFY_BACKUP"),
+    @JsonSubTypes.Type(value = JobAction.StageRestore.class, name = "STAGE_RESTORE")
+})
+public sealed interface JobAction {
+
+    /**
+     * Backs up the primary, and waits until the backup's WAL is archived.
+     *
+     * @param snapshot exempts the backup from retention under this name
+     */
+    record TakeBackup(@NotNull BackupType type, Optional<@Pattern(regexp = DnsLabel.PATTERN) String> snapshot)
+            implements JobAction {}
+
+    /** Deletes the backups and WAL that the retention settings no longer need. */
+    record ApplyRetention() implements JobAction {}
+
+    /** Turns a snapshot into an ordinary full backup, which is subject to retention. */
+    record ReleaseSnapshot(@NotNull String name) implements JobAction {}
+
+    /** Commits a transaction on the primary and waits until it is archived, so that any earlier time is recoverable. */
+    record ArchiveWal() implements JobAction {}
+
+    /** Restores into a scratch instance, checks it, deletes it, and marks the backup as verified. */
+    record VerifyBackup(
+            @NotNull @Valid RecoveryTarget target,
+            @NotNull List<@NotNull @Valid ConsistencyCheck> checks,
+            @NotNull Map<String, String> parameters)
+            implements JobAction {}
+
+    /**
+     * Restores next to the data directory, for a later {@code RESTORE} command.
+     *
+     * @param reservedTimeline the highest timeline ID that the cluster may have used
+     * @param archive where the restored cluster will archive; it must be the job's location or have no backup
+     * @param parameters the cluster's declared server parameters
+     */
+    record StageRestore(
+            @NotNull @Valid RecoveryTarget target,
+            int reservedTimeline,
+            Optional<@Valid BackupLocation> archive,
+            @NotNull Map<String, String> parameters)
+            implements JobAction {}
+}

@@ -1,0 +1,26 @@
+package dev.holdfast.api.backup;
+
+import dev.holdfast.model.backup.VerificationReport;
+import java.util.Optional;
+import java.util.UUID;
+/**
+ * The state of a job.
+ *
+ * @param detail the current phase, the result, or the error
+ * @param percent the progress of the current phase, if it is known
+ * @param verification the report of a finished verification, whether or not it passed
+ */
+public record JobStatus(
+        UUID id, State state, String detail, Optional<Integer> percent, Optional<VerificationReport> verification) {
+
+    public enum State {
+        RUNNING,
+        SUCCEEDED,
+        FAILED,
+        CANCELED
+    }
+
+    public static JobStatus of(UUID id, State state, String detail) {
+        return new JobStatus(id, state, detail, Optional.empty(), Optional.empty());
+    }
+}

@@ -1,0 +1,46 @@
+package dev.holdfast.model.backup;
+
+import dev.holdfast.model.postgres.Lsn;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+/**
+ * A completed backup.
+ *
+ * @param label its name in the repository
+ * @param completedAt may be rounded down to a whole second
+ * @param stopLsn a restored copy is consistent from this LSN
+ * @param databaseBytes the size of the restored data
+ * @param repositoryBytes the space that this backup adds to the repository
+ * @param dependsOn the labels of the backups that hold its unchanged files
+ * @param snapshot the name under which it is exempt from retention
+ * @param verifiedAt when it last passed a restore verification
+ * @param job the ID of the agent's job that took it
+ */
+@RecordBuilder
+public record Backup(
+        String label,
+        BackupType type,
+        Instant startedAt,
+        Instant completedAt,
+        int timeline,
+        Lsn startLsn,
+        Lsn stopLsn,
+        long databaseBytes,
+        long repositoryBytes,
+        List<String> dependsOn,
+        Optional<String> snapshot,
+        Optional<Instant> verifiedAt,
+        Optional<String> job)
+        implements BackupBuilder.With {
+
+    public Backup {
+        dependsOn = List.copyOf(dependsOn);
+    }
+
+    /** Returns the earliest time that is certainly after the end of the backup. */
+    public Instant recoverableFrom() {
+        return completedAt.plusSeconds(1);
+    }
+}

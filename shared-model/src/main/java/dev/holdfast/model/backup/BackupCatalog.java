@@ -1,0 +1,85 @@
+package dev.holdfast.model.backup;
+
+import dev.holdfast.model.postgres.Lsn;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+/**
+ * The backups and archived WAL of one cluster, as listed from the repository.
+ *
+ * @param systemIdentifier of the database; empty if the repository has not been initialized for the cluster
+ * @param segmentSize in bytes
+ * @param backups oldest first
+ * @param histories the timelines whose history file is archived
+ */
+public record BackupCatalog(
+        Optional<String> systemIdentifier,
+        long segmentSize,
+        List<Backup> backups,
+        List<WalRange> wal,
+        List<Timeline> histories) {
+
+    public static final long DEFAULT_SEGMENT_SIZE = 16L << 20;
+
+    public static final BackupCatalog EMPTY =
+            new BackupCatalog(Optional.empty(), DEFAULT_SEGMENT_SIZE, List.of(), List.of(), List.of());
+
+    public BackupCatalog {
+        backups = List.copyOf(backups);
+        wal = List.copyOf(wal);
+        histories = List.copyOf(histories);
+    }
+
+    public Optional<Backup> backup(String label) {
+        return backups.stream().filter(backup -> backup.label().equals(label)).findFirst();
+    }
+
+    public Optional<Backup> snapshot(String name) {
+        return backups.stream()
+                .filter(backup -> backup.snapshot().equals(Optional.of(name)))
+                .findFirst();
+    }
+
+    /** Returns the IDs of all timelines that have a history file, WAL or a backup. */
+    public NavigableSet<Integer> timelineIds() {
+        NavigableSet<Integer> ids = new TreeSet<>();
+        histories.forEach(history -> ids.add(history.id()));
+        wal.forEach(range -> ids.add(range.timeline()));
+        backups.forEach(backup -> ids.add(backup.timeline()));
+        return ids;
+    }
+
+    Timeline timeline(int id) {
+        return histories.stream()
+                .filter(history -> history.id() == id)
+                .findFirst()
+                .orElseGet(() -> Timeline.withoutHistory(id));
+    }
+
+    long segmentOf(Lsn lsn) {
+        return lsn.value() / segmentSize;
+    }
+
+    /** Returns the segment with the last byte of WAL that the backup needs. */
+    long lastSegmentOf(Backup backup) {
+        return (backup.stopLsn().value() - 1) / segmentSize;
+    }
+
+    Optional<WalRange> rangeOf(Timeline timeline, long segment) {
+        int owner = timeline.ownerOf(segment, segmentSize);
+        return wal.stream().filter(range -> range.contains(owner, segment)).findFirst();
+    }
+
+    /** Returns the file name of a segment in the history of a timeline. */
+    String segmentName(Timeline timeline, long segment) {
+        return segmentName(timeline.ownerOf(segment, segmentSize), segment, segmentSize);
+    }
+
+    /** Returns the file name of a segment, such as {@code 000000010000000A000000FE}. */
+    public static String segmentName(long timeline, long segment, long segmentSize) {
+        long perHighWord = (1L << 32) / segmentSize;
+        return String.format(Locale.ROOT, "%08X%08X%08X", timeline, segment / perHighWord, segment % perHighWord);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.holdfast.model.backup;
+
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+import static java.util.Objects.requireNonNullElse;
+/**
+ * Cron expressions for backups and their verification. Work without an expression runs only on request.
+ *
+ * @param timeZone an IANA time zone; default {@code UTC}
+ */
+public record BackupSchedule(
+        Optional<@Size(max = 100) String> full,
+        Optional<@Size(max = 100) String> differential,
+        Optional<@Size(max = 100) String> incremental,
+        Optional<@Size(max = 100) String> verification,
+        @Size(max = 100) String timeZone) {
+
+    public static final BackupSchedule DEFAULT = new BackupSchedule(
+            Optional.of("0 1 * * 0"), Optional.of("0 1 * * 1-6"), Optional.empty(), Optional.empty(), "UTC");
+
+    public BackupSchedule {
+        timeZone = requireNonNullElse(timeZone, "UTC");
+    }
+
+    public Optional<String> expressionFor(BackupType type) {
+        return switch (type) {
+            case FULL -> full;
+            case DIFFERENTIAL -> differential;
+            case INCREMENTAL -> incremental;
+        };
+    }
+}

@@ -1,0 +1,266 @@
+package dev.holdfast.model.backup;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+/**
+ * Selects the backup and the WAL for a recovery target. It checks that the WAL is continuous, because PostgreSQL treats
+ * a missing segment as the end of the archive, and pgBackRest's own checks do not report it.
+ */
+public final class RecoveryPlanner {
+
+    private final BackupCatalog catalog;
+
+    public RecoveryPlanner(BackupCatalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /**
+     * Plans a recovery.
+     *
+     * @param archiveIsGrowing whether a primary will archive its current segment first, so that the target may be after
+     *     the end of the archive
+     * @throws UnrecoverableTargetException if the target cannot be reached
+     */
+    public RecoveryPlan plan(RecoveryTarget target, boolean archiveIsGrowing) throws UnrecoverableTargetException {
+        if (catalog.backups().isEmpty()) {
+            throw new UnrecoverableTargetException("The repository has no backup of this cluster.");
+        }
+        if (target.snapshot().isPresent()) {
+            return planSnapshot(target.snapshot().get());
+        }
+        Timeline timeline = selectTimeline(target);
+        RecoveryPlan plan = requireOwnWal(selectBackup(target, timeline), timeline);
+        boolean beyondWal = target.time().filter(plan.archivedUntil().plusSeconds(1)::isBefore).isPresent()
+                || target.lsn().filter(lsn -> !lsn.isBefore(plan.endLsn())).isPresent();
+        if (plan.missingSegment().isPresent() && (beyondWal || target.replaysAllWal())) {
+            throw new UnrecoverableTargetException(describeGap(plan) + " " + describeWindows());
+        }
+        if (beyondWal && !archiveIsGrowing) {
+            throw outsideWindow(target, "after the end of the archived WAL");
+        }
+        return plan;
+    }
+
+    /** Returns the windows of the newest timeline and of those that restores abandoned, oldest first. */
+    public List<RecoveryWindow> windows() {
+        List<RecoveryWindow> windows = new ArrayList<>();
+        for (Timeline timeline : branches()) {
+            long covered = -1;
+            for (Backup backup : backupsOn(timeline)) {
+                Optional<RecoveryPlan> plan =
+                        catalog.lastSegmentOf(backup) > covered ? followWal(backup, timeline) : Optional.empty();
+                if (plan.isPresent()) {
+                    covered = plan.get().lastSegment();
+                    windows.add(window(plan.get(), timeline));
+                }
+            }
+        }
+        return windows;
+    }
+
+    /**
+     * Describes each backup that lacks its own WAL, and each gap in the WAL of the newest timeline.
+     *
+     * @param continuousFrom the oldest backup after which retention keeps all WAL
+     */
+    public List<String> findMissingWal(Backup continuousFrom) {
+        Set<String> problems = new LinkedHashSet<>();
+        for (Backup backup : catalog.backups()) {
+            Timeline own = catalog.timeline(backup.timeline());
+            if (followWal(backup, own).isEmpty()) {
+                problems.add(describeMissingOwnWal(backup, own));
+            }
+        }
+        Timeline newest = catalog.timeline(catalog.timelineIds().last());
+        List<Backup> usable = backupsOn(newest);
+        if (usable.isEmpty()) {
+            problems.add("No backup precedes timeline " + newest.id() + "; take a full backup.");
+        }
+        for (Backup backup : usable) {
+            if (!backup.startedAt().isBefore(continuousFrom.startedAt())) {
+                followWal(backup, newest)
+                        .filter(plan -> plan.missingSegment().isPresent())
+                        .ifPresent(plan -> problems.add(describeGap(plan)));
+            }
+        }
+        return List.copyOf(problems);
+    }
+
+    private RecoveryPlan planSnapshot(String name) throws UnrecoverableTargetException {
+        Backup backup = catalog.snapshot(name)
+                .orElseThrow(() -> new UnrecoverableTargetException("The repository has no snapshot " + name + "."));
+        RecoveryPlan plan = requireOwnWal(backup, catalog.timeline(backup.timeline()));
+        return new RecoveryPlan(
+                backup,
+                catalog.timeline(backup.timeline()),
+                plan.segmentSize(),
+                plan.firstSegment(),
+                catalog.lastSegmentOf(backup),
+                backup.completedAt(),
+                Optional.empty());
+    }
+
+    /** A time before a restore refers to the data that this restore replaced. */
+    private Timeline selectTimeline(RecoveryTarget target) throws UnrecoverableTargetException {
+        NavigableSet<Integer> ids = catalog.timelineIds();
+        if (target.timeline().isPresent() && !ids.contains(target.timeline().get())) {
+            throw new UnrecoverableTargetException(
+                    "The repository has no timeline " + target.timeline().get() + "; it has " + ids + ".");
+        }
+        return catalog.timeline(target.timeline()
+                .or(() -> target.time().flatMap(this::abandonedAfter))
+                .orElse(ids.last()));
+    }
+
+    private Optional<Integer> abandonedAfter(Instant time) {
+        return catalog.histories().stream()
+                .filter(history -> history.restoredAt().filter(time::isBefore).isPresent())
+                .map(Timeline::id)
+                .min(Comparator.naturalOrder())
+                .map(catalog.timelineIds()::lower);
+    }
+
+    private List<Timeline> branches() {
+        NavigableSet<Integer> ids = catalog.timelineIds();
+        return ids.stream()
+                .filter(id -> id.equals(ids.last())
+                        || catalog.timeline(Objects.requireNonNull(ids.higher(id))).restoredAt().isPresent())
+                .map(catalog::timeline)
+                .toList();
+    }
+
+    private List<Backup> backupsOn(Timeline timeline) {
+        return catalog.backups().stream().filter(timeline::descendsFrom).toList();
+    }
+
+    private Backup selectBackup(RecoveryTarget target, Timeline timeline) throws UnrecoverableTargetException {
+        List<Backup> candidates = backupsOn(timeline).stream()
+                .filter(backup -> target.time().filter(backup.recoverableFrom()::isAfter).isEmpty())
+                .filter(backup -> target.lsn().filter(lsn -> lsn.isBefore(backup.stopLsn())).isEmpty())
+                .toList();
+        if (target.backup().isPresent()) {
+            String label = target.backup().get();
+            return catalog.backup(label)
+                    .filter(candidates::contains)
+                    .orElseThrow(() -> new UnrecoverableTargetException(
+                            "Backup %s does not exist, ended after the target, or is not in the history of timeline %d."
+                                    .formatted(label, timeline.id())));
+        }
+        if (candidates.isEmpty()) {
+            throw outsideWindow(target, "before the end of the first backup on timeline " + timeline.id());
+        }
+        if (target.restorePoint().isEmpty()) {
+            return candidates.getLast();
+        }
+        // Only replay shows where a restore point is, so it starts as early as the WAL allows.
+        long needed = catalog.lastSegmentOf(candidates.getLast());
+        return candidates.stream()
+                .filter(backup -> followWal(backup, timeline)
+                        .filter(plan -> plan.lastSegment() >= needed)
+                        .isPresent())
+                .findFirst()
+                .orElse(candidates.getLast());
+    }
+
+    private RecoveryPlan requireOwnWal(Backup backup, Timeline timeline) throws UnrecoverableTargetException {
+        return followWal(backup, timeline)
+                .orElseThrow(() -> new UnrecoverableTargetException(describeMissingOwnWal(backup, timeline)));
+    }
+
+    /** Returns all consecutive WAL from the start of the backup, or empty if it ends before the backup is consistent. */
+    private Optional<RecoveryPlan> followWal(Backup backup, Timeline timeline) {
+        long missing = firstMissingSegment(backup, timeline);
+        if (missing <= catalog.lastSegmentOf(backup)) {
+            return Optional.empty();
+        }
+        WalRange last = catalog.rangeOf(timeline, missing - 1).orElseThrow();
+        boolean gap = hasWalAfter(timeline, missing);
+        return Optional.of(new RecoveryPlan(
+                backup,
+                ancestor(timeline, last.timeline()),
+                catalog.segmentSize(),
+                catalog.segmentOf(backup.startLsn()),
+                missing - 1,
+                last.archivedAt(),
+                gap ? Optional.of(catalog.segmentName(timeline, missing)) : Optional.empty()));
+    }
+
+    private static Timeline ancestor(Timeline timeline, int id) {
+        return new Timeline(
+                id,
+                timeline.lineage().stream().filter(start -> start.timeline() <= id).toList(),
+                Optional.empty());
+    }
+
+    private long firstMissingSegment(Backup backup, Timeline timeline) {
+        long segment = catalog.segmentOf(backup.startLsn());
+        for (Optional<WalRange> range = catalog.rangeOf(timeline, segment);
+                range.isPresent();
+                range = catalog.rangeOf(timeline, segment)) {
+            segment = lastSegmentInHistory(timeline, range.get()) + 1;
+        }
+        return segment;
+    }
+
+    /** A former primary may have archived WAL beyond the point at which the next timeline began. */
+    private long lastSegmentInHistory(Timeline timeline, WalRange range) {
+        return timeline.lineage().stream()
+                .filter(start -> start.timeline() > range.timeline())
+                .mapToLong(start -> catalog.segmentOf(start.at()) - 1)
+                .reduce(range.lastSegment(), Math::min);
+    }
+
+    /** A history file also proves that WAL existed up to the start of its timeline. */
+    private boolean hasWalAfter(Timeline timeline, long segment) {
+        return catalog.segmentOf(timeline.lineage().getLast().at()) > segment
+                || catalog.backups().stream()
+                        .anyMatch(backup -> timeline.descendsFrom(backup) && catalog.lastSegmentOf(backup) >= segment)
+                || catalog.wal().stream().anyMatch(range -> {
+                    long last = lastSegmentInHistory(timeline, range);
+                    return last > segment && range.contains(timeline.ownerOf(last, catalog.segmentSize()), last);
+                });
+    }
+
+    private static RecoveryWindow window(RecoveryPlan plan, Timeline timeline) {
+        Instant from = plan.backup().recoverableFrom();
+        return new RecoveryWindow(
+                timeline.id(),
+                from,
+                plan.archivedUntil().isAfter(from) ? plan.archivedUntil() : from,
+                plan.backup().stopLsn(),
+                plan.endLsn(),
+                plan.missingSegment());
+    }
+
+    private String describeMissingOwnWal(Backup backup, Timeline timeline) {
+        return "Backup %s cannot be restored, because its own WAL segment %s is missing from the archive."
+                .formatted(backup.label(), catalog.segmentName(timeline, firstMissingSegment(backup, timeline)));
+    }
+
+    private static String describeGap(RecoveryPlan plan) {
+        return "WAL segment %s is missing from the archive, so recovery cannot pass LSN %s."
+                .formatted(plan.missingSegment().orElseThrow(), plan.endLsn());
+    }
+
+    private UnrecoverableTargetException outsideWindow(RecoveryTarget target, String position) {
+        return new UnrecoverableTargetException(
+                "The target " + target.describe() + " is " + position + ". " + describeWindows());
+    }
+
+    private String describeWindows() {
+        List<String> windows = windows().stream()
+                .map(window -> "%s to %s (LSN %s to %s, timeline %d)"
+                        .formatted(window.from(), window.until(), window.fromLsn(), window.untilLsn(), window.timeline()))
+                .toList();
+        return windows.isEmpty()
+                ? "No point in time is recoverable."
+                : "Choose a target from " + String.join(" or from ", windows) + ".";
+    }
+}

@@ -1,0 +1,13 @@
+package dev.holdfast.model.backup;
+
+import dev.holdfast.model.postgres.Lsn;
+import java.time.Instant;
+import java.util.Optional;
+/**
+ * A period to which a cluster can be restored, because a backup and all WAL after it are in the repository.
+ *
+ * @param until when the last segment was archived. A target time must also precede the last archived commit
+ * @param missingSegment the segment whose absence ends the window; empty if the window extends to the end of the archive
+ */
+public record RecoveryWindow(
+        int timeline, Instant from, Instant until, Lsn fromLsn, Lsn untilLsn, Optional<String> missingSegment) {}

@@ -1,0 +1,33 @@
+package dev.holdfast.model.backup;
+
+import dev.holdfast.model.postgres.Lsn;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+/**
+ * The result of restoring a backup into a scratch instance and checking it.
+ *
+ * @param backup its label; empty if no backup could be selected
+ * @param restoreDuration the time until the restored database was open; empty if it never was
+ * @param duration the total time, including the checks
+ * @param reachedLsn where recovery ended
+ * @param archivedUntil when the last segment that was available for recovery was archived
+ * @param checks what passed, or was skipped and why
+ * @param problems what failed; empty if the verification passed
+ */
+public record VerificationReport(
+        Instant startedAt,
+        Optional<String> backup,
+        Optional<Duration> restoreDuration,
+        Duration duration,
+        Optional<Lsn> reachedLsn,
+        Optional<Instant> archivedUntil,
+        List<String> checks,
+        List<String> problems) {
+
+    public VerificationReport {
+        checks = List.copyOf(checks);
+        problems = List.copyOf(problems);
+    }
+}
