@@ -31,7 +31,8 @@ public final class CallFailures {
         return truncate(status + " " + detailOrBody(body));
     }
 
-    private static String detailOrBody(String body) {
+    /** Returns the detail of a problem document, or else the whole body. */
+    public static String detailOrBody(String body) {
         try {
             // A null document, or one without a detail, is not a Holdfast problem response either.
             return Optional.ofNullable(MAPPER.readValue(body, Problem.class))

@@ -1,5 +1,8 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PrimaryRecord;
+import java.util.Objects;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.model.AgentReport;
@@ -140,7 +143,24 @@ public record PrimaryDecisionInput(
         return service.isPresent()
                 ? BootstrapDecision.decideForWebhookCluster(
                         now, cluster.cluster().version(), service.get().primary(), members(), healthVerdicts())
-                : BootstrapDecision.decide(now, policy(), members(), reports, healthVerdicts());
+                : decidePostgresBootstrap();
+    }
+
+    private BootstrapDecision decidePostgresBootstrap() {
+        BootstrapDecision decision = BootstrapDecision.decide(now, policy(), members(), reports, healthVerdicts());
+        boolean awaitsRestore = cluster.cluster()
+                .settings()
+                .postgresql()
+                .filter(settings -> settings.bootstrap() == PostgresSettings.Bootstrap.RESTORE)
+                .isPresent();
+        return awaitsRestore && decision instanceof BootstrapDecision.Create
+                ? new BootstrapDecision.Wait("postgresql.bootstrap is RESTORE; start one with POST /api/v1/restores")
+                : decision;
+    }
+
+    /** Returns the record of the cluster after its data was restored on a node that has a report. */
+    public PrimaryRecord restoredRecord(NodeId primary, FencingToken token) {
+        return BootstrapDecision.restoredRecord(now, policy(), members(), Objects.requireNonNull(reports.get(primary)), token);
     }
 
     /** Decides which node to adopt as the primary when the stored record is stale. */
@@ -174,7 +194,7 @@ public record PrimaryDecisionInput(
         return cluster.cluster()
                 .settings()
                 .postgresql()
-                .map(PostgresSettings::parameters)
+                .map(PostgresSettings::effectiveParameters)
                 .orElse(Map.of());
     }
 }

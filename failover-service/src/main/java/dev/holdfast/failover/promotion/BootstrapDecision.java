@@ -118,8 +118,16 @@ public sealed interface BootstrapDecision {
         };
     }
 
+    /** Returns the record of a cluster whose data was restored on one node. All other nodes must be cloned from it. */
+    static PrimaryRecord restoredRecord(
+            Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
+        Set<NodeId> others = new HashSet<>(members.stream().map(Member::id).toList());
+        others.remove(primary.node());
+        return initialRecord(now, policy, members, primary, fencingToken).withPendingReinit(others);
+    }
+
     /** Returns a token that every agent accepts. Using it does not increase it, so commands can be repeated. */
-    private static FencingToken highestToken(Collection<AgentReport> reports) {
+    static FencingToken highestToken(Collection<AgentReport> reports) {
         return reports.stream()
                 .map(AgentReport::acceptedToken)
                 .filter(acceptedToken -> acceptedToken.compareTo(FIRST_TOKEN) > 0)
@@ -184,8 +192,13 @@ public sealed interface BootstrapDecision {
 
     /** Returns the command that this decision requires, if any. */
     default Optional<NodeCommand> command() {
+        return command(Map.of());
+    }
+
+    /** Like {@link #command()}; a new database starts with these server parameters. */
+    default Optional<NodeCommand> command(Map<String, String> parameters) {
         return switch (this) {
-            case Create create -> Optional.of(new NodeCommand.Create(create.node(), create.fencingToken()));
+            case Create create -> Optional.of(new NodeCommand.Create(create.node(), create.fencingToken(), parameters));
             case Start start -> Optional.of(new NodeCommand.Resume(start.node(), start.fencingToken()));
             case Adopt _ -> Optional.empty();
             case Wait _ -> Optional.empty();

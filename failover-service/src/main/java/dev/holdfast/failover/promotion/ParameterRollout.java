@@ -32,6 +32,8 @@ import java.util.TreeMap;
 record ParameterRollout(FailoverConditions conditions) {
 
     private static final String RESTART_ID_PREFIX = "parameters ";
+    private static final String ARCHIVE_MODE = "archive_mode";
+    private static final String ARCHIVE_COMMAND = "archive_command";
 
     private Map<String, String> declaredParameters() {
         return conditions.snapshot().parameters();
@@ -241,7 +243,27 @@ record ParameterRollout(FailoverConditions conditions) {
                 target.put(name, Long.toString(effective));
             }
         }
-        return target;
+        return withArchivingStopped(node, target);
+    }
+
+    /**
+     * A server keeps {@code archive_mode} until it restarts, and would fill its disk with WAL if it had no command. It
+     * therefore gets one that discards the WAL until it no longer awaits that restart.
+     */
+    private Map<String, String> withArchivingStopped(NodeId node, Map<String, String> target) {
+        if (target.containsKey(ARCHIVE_MODE)
+                || target.containsKey(ARCHIVE_COMMAND)
+                || rollout().filter(known -> known.names().containsAll(Set.of(ARCHIVE_MODE, ARCHIVE_COMMAND))).isEmpty()) {
+            return target;
+        }
+        Map<String, String> interim = new HashMap<>(target);
+        interim.put(ARCHIVE_COMMAND, "true");
+        boolean stopped = reportedParameters(node)
+                .filter(reported -> !reported.pendingRestart().contains(ARCHIVE_MODE))
+                .map(NodeParameters::digest)
+                .filter(digest -> digest.equals(ServerParameters.digest(interim)) || digest.equals(ServerParameters.digest(target)))
+                .isPresent();
+        return stopped ? target : interim;
     }
 
     private boolean allStandbysHaveAtLeast(String name, long value) {

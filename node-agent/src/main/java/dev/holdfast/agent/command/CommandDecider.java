@@ -102,6 +102,7 @@ final class CommandDecider {
                 switch (current.action()) {
                     case Resume _, Synchronize _, Verify _, Restart _, Configure _, DropSlots _ -> true;
                     case Create _,
+                            Restore _,
                             Detach _,
                             Prepare _,
                             Promote _,
@@ -111,7 +112,7 @@ final class CommandDecider {
                             Lease _,
                             Release _ -> false;
                 };
-            case Create _, Prepare _, Resume _, Verify _, Restart _, Configure _, DropSlots _, Lease _, Release _ ->
+            case Create _, Restore _, Prepare _, Resume _, Verify _, Restart _, Configure _, DropSlots _, Lease _, Release _ ->
                 false;
         };
     }
@@ -155,7 +156,7 @@ final class CommandDecider {
                                 + ".");
             case Release _ ->
                 record.servesAsPrimary() ? Optional.empty() : Optional.of("The node is a standby and holds no lease.");
-            case Fence _, Resume _ -> Optional.empty();
+            case Fence _, Resume _, Restore _ -> Optional.empty();
         };
     }
 
@@ -188,6 +189,11 @@ final class CommandDecider {
                     DropSlots _,
                     Lease _,
                     Release _ -> record.withAccepted(command, role, notFenced);
+            // Without a role, the agent neither starts the old data nor the new.
+            case Restore _ ->
+                record.hasEpoch(command.fencingToken().epoch(), RoleAssignment::primarySince)
+                        ? record.withAccepted(command, role, notFenced)
+                        : record.withAccepted(command, Optional.empty(), notFenced).withLeasedIn(Optional.empty());
             case Promote(var quorum) ->
                 record.withAccepted(
                         command,
@@ -224,7 +230,7 @@ final class CommandDecider {
         long epoch = command.fencingToken().epoch();
         Optional<RoleAssignment> role = record.assignment();
         return switch (command.action()) {
-            case Create _ ->
+            case Create _, Restore _ ->
                 record.hasEpoch(epoch, RoleAssignment::primarySince)
                         ? record
                         : record.withAssignment(RoleAssignment.primary(Optional.of(SyncQuorum.NONE), epoch));
@@ -264,6 +270,7 @@ final class CommandDecider {
         return switch (action) {
             case Detach _, Follow _, Reinitialize _, Fence _ -> true;
             case Create _,
+                    Restore _,
                     Prepare _,
                     Promote _,
                     Resume _,

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.command;
 
+import org.openjdk.jmh.results.Result;
 import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -31,6 +32,8 @@ public final class PostgresCommandHandler implements CommandHandler {
         return switch (command.action()) {
             case CommandAction.Create _, CommandAction.Promote _ ->
                 record.hasEpoch(epoch, RoleAssignment::primarySince) && isRunningAs(PostgresRole.PRIMARY);
+            case CommandAction.Restore(var job, var _) ->
+                engine.stagedRestore().isInstalled(job) && isRunningAs(PostgresRole.PRIMARY);
             case CommandAction.Detach _ ->
                 !record.mayBePromoted()
                         && record.assignment()
@@ -70,7 +73,8 @@ public final class PostgresCommandHandler implements CommandHandler {
             engine.cancelPromotion();
         }
         return switch (command.action()) {
-            case CommandAction.Create _ -> primaryResult(engine.create());
+            case CommandAction.Create(var parameters) -> primaryResult(engine.create(parameters));
+            case CommandAction.Restore(var job, var parameters) -> primaryResult(engine.installRestore(job, parameters));
             case CommandAction.Detach(var quorum) -> standbyResult(engine.detachStandby(quorum));
             case CommandAction.Prepare(var quorum) ->
                 standbyResult(
@@ -122,6 +126,7 @@ public final class PostgresCommandHandler implements CommandHandler {
                     CommandAction.Follow _,
                     CommandAction.Reinitialize _ -> true;
             case CommandAction.Create _,
+                    CommandAction.Restore _,
                     CommandAction.Promote _,
                     CommandAction.Synchronize _,
                     CommandAction.Verify _,

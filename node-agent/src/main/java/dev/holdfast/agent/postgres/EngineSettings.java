@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres;
 
+import dev.holdfast.agent.process.Shell;
+import java.nio.file.Files;
 import dev.holdfast.model.id.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,5 +77,18 @@ public record EngineSettings(
         return configuration
                 .map(directory -> List.of("-c", "config_file=" + directory.resolve("postgresql.conf")))
                 .orElse(List.of());
+    }
+
+    /** Returns the directory of the archiving scripts, which the user of PostgreSQL can read. */
+    public Path backupDirectory() {
+        return data.resolveSibling(data.getFileName() + ".backup");
+    }
+
+    /** Returns the command that reads the cluster's backup repository if it has one, or else the configured command. */
+    public Optional<String> effectiveRestoreCommand() {
+        Path script = backupDirectory().resolve("restore");
+        return Files.exists(script)
+                ? Optional.of("sh " + Shell.quote(script.toString().replace("%", "%%")) + " %f \"%p\"")
+                : restoreCommand;
     }
 }

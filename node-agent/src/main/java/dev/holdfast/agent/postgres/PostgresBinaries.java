@@ -134,7 +134,8 @@ public final class PostgresBinaries {
         return run(withUserPrefix(command), Map.of(), Optional.of(directory), timeout);
     }
 
-    private List<String> withUserPrefix(List<String> command) throws PostgresException {
+    /** Returns the command with the prefix that runs it as the user of PostgreSQL. */
+    public List<String> withUserPrefix(List<String> command) throws PostgresException {
         try {
             List<String> fullCommand = new ArrayList<>(user.commandPrefix());
             fullCommand.addAll(command);

@@ -1,5 +1,6 @@
 package dev.holdfast.region.topology;
 
+import dev.holdfast.region.declaration.BackupValidator;
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
 import dev.holdfast.api.NodeView;
@@ -114,7 +115,9 @@ final class ClusterService {
         Optional<PostgresSettings> postgresql = declared.postgresql().map(settings -> {
             FailoverPolicy failover = settings.failover();
             var hooks = HookSecretResolver.resolve("postgresql.failover.hooks", failover.hooks(), policy, violations);
-            return settings.with(failover.with(hooks));
+            return settings.with(failover.with(hooks))
+                    .withBackup(settings.backup()
+                            .map(backup -> BackupValidator.resolveSecrets(backup, stored.flatMap(ClusterSettings::backup), violations)));
         });
         return declared.withDrivers(
                 postgresql, HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));

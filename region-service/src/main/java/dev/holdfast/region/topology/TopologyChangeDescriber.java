@@ -1,5 +1,6 @@
 package dev.holdfast.region.topology;
 
+import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
@@ -123,6 +124,10 @@ final class TopologyChangeDescriber {
         settings.hooks()
                 .forEach(hook -> hook.authorization()
                         .ifPresent(secret -> secrets.put("failover.hooks[" + hook.name() + "].authorization", secret)));
+        settings.backup()
+                .flatMap(backup -> backup.repository().s3())
+                .flatMap(S3Bucket::secretAccessKey)
+                .ifPresent(secret -> secrets.put("postgresql.backup.repository.s3.secretAccessKey", secret));
         return secrets;
     }
 

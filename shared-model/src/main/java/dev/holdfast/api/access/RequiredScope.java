@@ -45,7 +45,7 @@ public final class RequiredScope {
      * Returns the scope that a request requires unless the caller has a scope that lists it; empty if it is public.
      *
      * <p>Reads require READ. Commands (POST), node admin states and heartbeats, fault injection, routing controls and
-     * master switches require OPERATE. All other changes require ADMIN. People cannot command agents directly.
+     * master switches require OPERATE. Restores and all other changes require ADMIN. People cannot command agents directly.
      */
     public static Optional<Scope> of(String method, String rawPath) {
         String path = decode(rawPath);
@@ -57,6 +57,9 @@ public final class RequiredScope {
         }
         if (path.startsWith("/api/v1/host/")) {
             return Optional.of(Scope.HOST_CONTROL);
+        }
+        if (path.equals("/api/v1/restores")) {
+            return Optional.of(Scope.ADMIN);
         }
         if (method.equals("POST")
                 || (method.equals("PUT") && NODE_OPERATION_PATHS.matcher(path).matches())

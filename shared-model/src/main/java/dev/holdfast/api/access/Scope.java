@@ -36,7 +36,13 @@ public enum Scope {
             "GET /api/v1/agent/state",
             "POST /api/v1/agent/commands",
             "POST /api/v1/agent/checks",
-            "POST /api/v1/agent/reload"),
+            "POST /api/v1/agent/reload",
+            "PUT /api/v1/agent/archive",
+            "DELETE /api/v1/agent/archive",
+            "POST /api/v1/agent/catalog",
+            "GET /api/v1/agent/jobs",
+            "PUT /api/v1/agent/jobs/*",
+            "DELETE /api/v1/agent/jobs/*"),
     /** Calls from region-service to a host agent. */
     HOST_CONTROL(
             "GET /api/v1/host/instances",

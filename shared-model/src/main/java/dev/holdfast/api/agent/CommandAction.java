@@ -1,5 +1,6 @@
 package dev.holdfast.api.agent;
 
+import java.util.UUID;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -24,6 +25,7 @@ import java.util.Set;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = CommandAction.Create.class, name = "CREATE"),
+    @JsonSubTypes.Type(value = CommandAction.Restore.class, name = "RESTORE"),
     @JsonSubTypes.Type(value = CommandAction.Detach.class, name = "DETACH"),
     @JsonSubTypes.Type(value = CommandAction.Prepare.class, name = "PREPARE"),
     @JsonSubTypes.Type(value = CommandAction.Promote.class, name = "PROMOTE"),
@@ -42,7 +44,24 @@ import java.util.Set;
 public sealed interface CommandAction {
 
     /** Initializes a new database system in an empty data directory and starts it as the primary. */
-    record Create() implements CommandAction {}
+    record Create(Map<String, String> parameters) implements CommandAction {
+
+        public Create {
+            parameters = Map.copyOf(requireNonNullElse(parameters, Map.of()));
+        }
+
+        public Create() {
+            this(Map.of());
+        }
+    }
+
+    /**
+     * Replaces the data of a stopped server with the database that a job has staged, and starts it as a primary without
+     * synchronous standbys. The old data directory is retained.
+     *
+     * @param parameters as in {@link Configure}
+     */
+    record Restore(@NotNull UUID job, @NotNull Map<String, String> parameters) implements CommandAction {}
 
     /**
      * Stops a standby from streaming and reports its last received position. After the response, the upstream receives

@@ -24,7 +24,7 @@ public record BackupSettings(
      * The same on every node: it runs a script next to the data directory, so a copy of the data in another location
      * cannot archive. pgBackRest takes a backup only if the command contains its name.
      */
-    public static final String ARCHIVE_COMMAND = "sh \"$(pwd -P).backup/archive\" %p %f # pgbackrest or gzip";
+    public static final String ARCHIVE_COMMAND = "sh \"$(pwd -P).backup/archive\" \"%p\" %f # pgbackrest or gzip";
 
     /** The server parameters that a cluster with backups gets. Only {@code archive_timeout} may be overridden. */
     public static final Map<String, String> PARAMETERS =

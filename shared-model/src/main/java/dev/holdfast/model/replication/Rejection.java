@@ -25,6 +25,8 @@ public record Rejection(Code code, String reason) {
         STALE_EPOCH,
         /** Agents have accepted higher fencing tokens than the store has recorded. */
         STALE_RECORD,
+        /** A restore has stopped the servers to replace their data. */
+        RESTORE_IN_PROGRESS,
         /** A scheduled action could not be started in time. */
         SCHEDULE_MISSED,
         REASON_MISSING,

@@ -1,5 +1,9 @@
 package dev.holdfast.failover.maintenance.api;
 
+import dev.holdfast.api.Page;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import java.util.function.Function;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -74,5 +78,30 @@ public record OperationView(
                 operation.endedAt(),
                 operation.outcome(),
                 operation.version());
+    }
+
+    /**
+     * Returns one page of operations.
+     *
+     * @param query returns up to {@code limit + 1} operations whose version is below its argument
+     */
+    public static Page<OperationView> page(
+            Optional<String> after, int limit, Function<Optional<Revision>, List<Operation>> query) {
+        List<OperationView> found =
+                query.apply(after.map(OperationView::parseRevision)).stream().map(OperationView::of).toList();
+        if (found.size() <= limit) {
+            return new Page<>(found, Optional.empty());
+        }
+        List<OperationView> page = found.subList(0, limit);
+        return new Page<>(page, Optional.of(page.getLast().version().toString()));
+    }
+
+    private static Revision parseRevision(String after) {
+        try {
+            return new Revision(Long.parseLong(after));
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.ofField(
+                    ProblemCode.MALFORMED_REQUEST, "after", "must be the value of `next` from the previous page");
+        }
     }
 }

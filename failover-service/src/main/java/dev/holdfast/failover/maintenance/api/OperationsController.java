@@ -63,15 +63,7 @@ class OperationsController {
             @RequestParam Optional<OperationState> state,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
-        Optional<Revision> before = after.map(OperationsController::parseRevision);
-        List<OperationView> found = store.read(view -> view.operations(cluster, state, before, limit + 1)).stream()
-                .map(OperationView::of)
-                .toList();
-        if (found.size() <= limit) {
-            return new Page<>(found, Optional.empty());
-        }
-        List<OperationView> page = found.subList(0, limit);
-        return new Page<>(page, Optional.of(page.getLast().version().toString()));
+        return OperationView.page(after, limit, before -> store.read(view -> view.operations(cluster, state, before, limit + 1)));
     }
 
     @GetMapping("/{id}")
@@ -128,14 +120,5 @@ class OperationsController {
                 .location(URI.create("/api/v1/operations/" + operation.id()))
                 .eTag(VersionTag.of(operation.version()))
                 .body(operation);
-    }
-
-    private static Revision parseRevision(String after) {
-        try {
-            return new Revision(Long.parseLong(after));
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.ofField(
-                    ProblemCode.MALFORMED_REQUEST, "after", "must be the value of `next` from the previous page");
-        }
     }
 }

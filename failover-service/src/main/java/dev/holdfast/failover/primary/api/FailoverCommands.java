@@ -89,7 +89,8 @@ public final class FailoverCommands {
         return snapshot;
     }
 
-    static ClusterSnapshot requirePostgresCluster(StateView view, ClusterId cluster) {
+    /** Returns the cluster, or throws a {@link ProblemException} unless it is a PostgreSQL cluster. */
+    public static ClusterSnapshot requirePostgresCluster(StateView view, ClusterId cluster) {
         ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
         if (snapshot.cluster().settings().postgresql().isEmpty()) {
             throw new ProblemException(

@@ -22,6 +22,7 @@ final class BlockedFailoverRemedies {
             case STALE_RECORD ->
                 "The store is behind the agents: it was restored from a backup, or another control plane "
                         + "manages this cluster. See STALE_RECORD in docs/concepts/failover.md.";
+            case RESTORE_IN_PROGRESS -> "Wait for the restore. If it has failed, start another one.";
             case TOO_FEW_STANDBYS ->
                 "Restore the standbys. The failover then continues automatically. " + ALLOW_DATA_LOSS_HINT;
             case NO_CANDIDATE ->

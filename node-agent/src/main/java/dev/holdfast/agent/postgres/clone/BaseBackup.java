@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.clone;
 
+import dev.holdfast.model.postgres.Lsn;
+import java.util.function.IntConsumer;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.PostgresClient;
@@ -25,7 +27,7 @@ import java.util.List;
  * backup. That WAL is not copied: the standby's slot retains it on the upstream, and the standby streams it. Nothing is
  * synced either, because a server that starts after an unclean shutdown first syncs its whole data directory.
  */
-final class BaseBackup {
+public final class BaseBackup {
 
     private static final int CHUNK_SIZE = 4 * 1024 * 1024;
 
@@ -64,11 +66,16 @@ final class BaseBackup {
         this.target = target;
     }
 
-    /** Copies the server to an empty directory. After a failure, the directory is unusable. */
-    static void copy(PostgresClient upstream, Duration callTimeout, Path target)
+    /**
+     * Copies the server to an empty directory. After a failure, the directory is unusable.
+     *
+     * @param progress receives the percentage of files that are copied
+     * @return the LSN up to which WAL must be replayed to make the copy consistent
+     */
+    public static Lsn copy(PostgresClient upstream, Duration callTimeout, Path target, IntConsumer progress)
             throws PostgresException, InterruptedException {
         try (Connection connection = upstream.connect(callTimeout)) {
-            new BaseBackup(connection, target).copy();
+            return new BaseBackup(connection, target).copy(progress);
         } catch (SQLException | IOException e) {
             throw new PostgresException("Base backup failed: " + e.getMessage(), e);
         }
@@ -84,14 +91,17 @@ final class BaseBackup {
         }
     }
 
-    private void copy() throws SQLException, IOException, InterruptedException {
+    private Lsn copy(IntConsumer progress) throws SQLException, IOException, InterruptedException {
         boolean hasBackupStart = connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_OF_BACKUP_START;
         // Request a fast checkpoint, because the cluster lacks a standby until the copy is complete.
         run(
                 hasBackupStart
                         ? "SELECT pg_backup_start('holdfast', true)"
                         : "SELECT pg_start_backup('holdfast', true, false)");
-        for (Entry entry : list()) {
+        List<Entry> entries = list();
+        int done = 0;
+        for (Entry entry : entries) {
+            progress.accept(100 * done++ / entries.size());
             if (Thread.interrupted()) {
                 throw new InterruptedException("The base backup was canceled");
             }
@@ -104,11 +114,10 @@ final class BaseBackup {
         copyFile(CONTROL_FILE); // Copied last: it must not be older than any copied page.
         createDirectory("pg_wal/archive_status");
         // Do not wait for archiving, because the copy streams its WAL.
-        writeFile(
-                "backup_label",
+        return stop(
                 hasBackupStart
-                        ? "SELECT labelfile FROM pg_backup_stop(false)"
-                        : "SELECT labelfile FROM pg_stop_backup(false, false)");
+                        ? "SELECT labelfile, lsn FROM pg_backup_stop(false)"
+                        : "SELECT labelfile, lsn FROM pg_stop_backup(false, false)");
     }
 
     private void createDirectory(String path) throws IOException {
@@ -157,14 +166,15 @@ final class BaseBackup {
         }
     }
 
-    private void writeFile(String path, String query) throws SQLException, IOException {
+    private Lsn stop(String query) throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();
-            Path file = resolveInTarget(path);
+            Path file = resolveInTarget("backup_label");
             Files.createFile(file, FILE_PERMISSIONS);
             Files.write(file, String.valueOf(row.getString(1)).getBytes(StandardCharsets.UTF_8));
             DurableFile.copyOwner(target, file);
+            return Lsn.parse(row.getString(2));
         }
     }
 

@@ -60,7 +60,7 @@ public final class DataDirectoryCopier {
     private void copy(Endpoint upstream, PostgresClient source) throws PostgresException, InterruptedException {
         binaries.createDirectory(swap.stagingDirectory());
         if (!binaries.has("pg_basebackup")) {
-            BaseBackup.copy(source, timeouts.copy(), swap.stagingDirectory());
+            BaseBackup.copy(source, timeouts.copy(), swap.stagingDirectory(), _ -> {});
             return;
         }
         List<String> arguments =
@@ -93,7 +93,7 @@ public final class DataDirectoryCopier {
                     List.of("cp", "-a", "--reflink=auto", settings.data() + "/.", target.toString()), timeouts.copy());
             copyLinkedWal();
             DataDirectory staging = new DataDirectory(target, target);
-            staging.configureAsCopy(settings.configurationDirectory(), settings.restoreCommand());
+            staging.configureAsCopy(settings.configurationDirectory(), settings.effectiveRestoreCommand());
             checkpoint(source);
             runRewind(staging, upstream);
             return Optional.empty();
@@ -113,7 +113,7 @@ public final class DataDirectoryCopier {
         target.removeStandbySignal();
         List<String> arguments = new ArrayList<>(
                 List.of("--progress", "--target-pgdata=" + target.path(), "--source-server=" + conninfo(upstream)));
-        if (settings.restoreCommand().isPresent()) {
+        if (settings.effectiveRestoreCommand().isPresent()) {
             arguments.add("--restore-target-wal");
         }
         Map<String, String> environment = new HashMap<>(passwordEnvironment());

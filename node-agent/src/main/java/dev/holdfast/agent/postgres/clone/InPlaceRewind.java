@@ -114,12 +114,12 @@ public final class InPlaceRewind {
         // If anyone starts it while standby.signal is missing, its commits wait forever.
         ManagedSettings fenced = local.standbySettings(Optional.empty());
         local.configure(
-                settings.restoreCommand().map(fenced::withRestoreCommand).orElse(fenced), false);
+                settings.effectiveRestoreCommand().map(fenced::withRestoreCommand).orElse(fenced), false);
 
         if (settings.configuration()
                 .filter(directory -> !directory.equals(data.path()))
                 .isPresent()) {
-            data.configureAsCopy(settings.configurationDirectory(), settings.restoreCommand());
+            data.configureAsCopy(settings.configurationDirectory(), settings.effectiveRestoreCommand());
         }
         copier.checkpoint(primary);
         local.unusableDataMarker().set(Optional.of(saved));

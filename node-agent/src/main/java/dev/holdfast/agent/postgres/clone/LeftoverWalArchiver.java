@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.clone;
 
+import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -94,7 +95,9 @@ public final class LeftoverWalArchiver {
         }
         Pass pass = new Pass(timeline.get());
         for (Path retained : swap.retainedDirectories()) {
-            pass.archiveReadyFiles(retained);
+            if (!isOtherDatabase(retained)) {
+                pass.archiveReadyFiles(retained);
+            }
         }
         if (local.dataDirectory().hasStandbySignal()) {
             pass.archiveReadyFiles(local.dataDirectory().path());
@@ -102,6 +105,14 @@ public final class LeftoverWalArchiver {
             pass.archiveReceived();
         }
         pass.reportResult();
+    }
+
+    /** A restore can replace one database with another. A directory with only saved WAL has no control file. */
+    private boolean isOtherDatabase(Path retained) throws PostgresException {
+        return Files.exists(retained.resolve("global/pg_control"))
+                && !ControlFile.read(retained)
+                        .systemIdentifier()
+                        .equals(local.dataDirectory().readControlFile().systemIdentifier());
     }
 
     /** The state of one pass. */
@@ -139,7 +150,7 @@ public final class LeftoverWalArchiver {
          */
         void archiveReceived() throws PostgresException, InterruptedException {
             if (command.isPresent() && wasRecentlyPromoted()) {
-                if (local.settings().restoreCommand().isEmpty()) {
+                if (local.settings().effectiveRestoreCommand().isEmpty()) {
                     log.warn(
                             "Cannot check the archive for missing WAL of the former primary: restore-command is not set");
                 } else {
@@ -233,7 +244,7 @@ public final class LeftoverWalArchiver {
     }
 
     private boolean isArchived(Path data, String file) throws PostgresException, InterruptedException {
-        Optional<String> restore = local.settings().restoreCommand();
+        Optional<String> restore = local.settings().effectiveRestoreCommand();
         Path fetched = walDirectory(local.dataDirectory().path()).resolve(COMPARISON_FILE);
         if (restore.isEmpty()) {
             return false;

@@ -178,7 +178,7 @@ public record ManagedSettings(
     }
 
     /** Quotes a value for a configuration file, in which, unlike in SQL, a backslash starts an escape sequence. */
-    static String quote(String value) {
+    public static String quote(String value) {
         return "'" + value.replace("\\", "\\\\").replace("'", "''") + "'";
     }
 

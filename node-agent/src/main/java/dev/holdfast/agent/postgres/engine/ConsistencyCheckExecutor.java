@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.engine;
 
+import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -17,7 +18,7 @@ import java.util.List;
  * Runs a cluster's consistency checks in a read-only transaction with read-only privileges, so that a mistake in a
  * check does no harm. This is not a security boundary: users who declare clusters can also set server parameters.
  */
-final class ConsistencyCheckExecutor {
+public final class ConsistencyCheckExecutor {
 
     /**
      * In characters. The failover report includes the results of both nodes, so a check that compares more should
@@ -51,8 +52,8 @@ final class ConsistencyCheckExecutor {
     }
 
     /** Runs the check and returns its single row as text. */
-    String execute(ConsistencyCheck check, Duration timeout) throws PostgresException {
-        try (Connection connection = local.sqlClient().connect(check.database(), timeout.plus(SOCKET_TIMEOUT_MARGIN))) {
+    public static String execute(PostgresClient client, ConsistencyCheck check, Duration timeout) throws PostgresException {
+        try (Connection connection = client.connect(check.database(), timeout.plus(SOCKET_TIMEOUT_MARGIN))) {
             connection.setReadOnly(true);
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {

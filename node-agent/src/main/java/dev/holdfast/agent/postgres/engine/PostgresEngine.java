@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.engine;
 
+import dev.holdfast.agent.postgres.clone.StagedRestore;
+import java.util.UUID;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.ControlFile;
@@ -80,6 +82,7 @@ public final class PostgresEngine {
     private final RestartTracker restartTracker;
     private final ParameterApplier parameterApplier;
     private final ConsistencyCheckExecutor checks;
+    private final StagedRestore stagedRestore;
     private final DurabilityAudit audit;
     private final FailoverPrerequisites prerequisites;
 
@@ -96,6 +99,7 @@ public final class PostgresEngine {
         this.divergedWal = new DivergedWalTracker(settings.logFile().resolveSibling("diverged-tail.json"), local);
         this.walArchiver = new LeftoverWalArchiver(local, binaries, swap, clock);
         DataDirectoryCopier copier = new DataDirectoryCopier(settings, binaries, swap);
+        this.stagedRestore = new StagedRestore(local, swap, copier);
         this.standbySetup = new StandbySetup(
                 local, swap, copier, new InPlaceRewind(local, binaries, swap, copier), divergedWal, clock);
         this.quorumApplier = new SyncQuorumApplier(
@@ -120,7 +124,7 @@ public final class PostgresEngine {
     }
 
     /** Initializes a new database cluster, and runs it as a primary without synchronous standbys. */
-    public ActionResult create() throws PostgresException, InterruptedException {
+    public ActionResult create(Map<String, String> parameters) throws PostgresException, InterruptedException {
         if (!hasData()) {
             local.requireNoData();
             binaries.majorVersion();
@@ -128,10 +132,39 @@ public final class PostgresEngine {
             runInitdb(swap.stagingDirectory());
             swap.swapIn(clock.instant());
         }
+        startNewPrimary(parameters);
+        return ActionResult.of("initialized a new database cluster");
+    }
+
+    /** Replaces the data with a staged restore, and runs it like {@link #create}. The old data is retained. */
+    public ActionResult installRestore(UUID job, Map<String, String> parameters)
+            throws PostgresException, InterruptedException {
+        Optional<Path> retained = stagedRestore.install(job, clock.instant());
+        startNewPrimary(parameters);
+        return new ActionResult(
+                "running the restored database" + retained.map(path -> "; the old data is in " + path).orElse(""),
+                retained);
+    }
+
+    /** The parameters apply from the first start, so that {@code archive_mode}, for example, needs no restart. */
+    private void startNewPrimary(Map<String, String> parameters) throws PostgresException, InterruptedException {
         if (!local.isRunning()) {
+            local.parameters().beginChange(parameters);
+            local.parameters().completeChange();
             promoter.startNewPrimary();
         }
-        return ActionResult.of("initialized a new database cluster");
+    }
+
+    public LocalServer localServer() {
+        return local;
+    }
+
+    public PostgresBinaries binaries() {
+        return binaries;
+    }
+
+    public StagedRestore stagedRestore() {
+        return stagedRestore;
     }
 
     /**
@@ -375,9 +408,9 @@ public final class PostgresEngine {
         try {
             if (request.after().isPresent()) {
                 checks.awaitReplay(request.after().get(), request.timeout());
-                return CheckResponse.of(checks.execute(request.check(), request.timeout()), Optional.empty());
+                return CheckResponse.of(ConsistencyCheckExecutor.execute(local.sqlClient(), request.check(), request.timeout()), Optional.empty());
             }
-            String result = checks.execute(request.check(), request.timeout());
+            String result = ConsistencyCheckExecutor.execute(local.sqlClient(), request.check(), request.timeout());
             // Everything that the query saw precedes this marker in the WAL.
             return CheckResponse.of(result, Optional.of(writeWalMarker()));
         } catch (PostgresException e) {

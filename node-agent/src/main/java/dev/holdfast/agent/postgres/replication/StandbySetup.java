@@ -139,7 +139,7 @@ public final class StandbySetup {
      */
     private boolean catchUpFromArchive(Endpoint upstream, PostgresClient source, ServerObservation primary)
             throws PostgresException, InterruptedException {
-        Optional<String> command = local.settings().restoreCommand();
+        Optional<String> command = local.settings().effectiveRestoreCommand();
         ServerObservation own = local.awaitObservation();
         if (command.isEmpty() || own.timeline() != primary.timeline() || !lacksWalFor(own, source, primary)) {
             return false;

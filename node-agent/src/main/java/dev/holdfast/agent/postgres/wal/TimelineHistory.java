@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.wal;
 
+import dev.holdfast.model.replication.PrimaryState;
+import java.time.Instant;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.postgres.Lsn;
 import java.util.ArrayList;
@@ -72,5 +74,35 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
     /** Returns the LSN at which this timeline forked from its parent, or empty for the first timeline. */
     public Optional<Lsn> forkLsn() {
         return forks.isEmpty() ? Optional.empty() : Optional.of(forks.getLast().switchPoint());
+    }
+
+    /** Returns the ancestors and then this timeline, each with the LSN at which it began. */
+    public List<PrimaryState.TimelineStart> lineage() {
+        List<PrimaryState.TimelineStart> starts = new ArrayList<>();
+        Lsn start = Lsn.ZERO;
+        for (Fork fork : forks) {
+            starts.add(new PrimaryState.TimelineStart(Math.toIntExact(fork.timeline()), start));
+            start = fork.switchPoint();
+        }
+        starts.add(new PrimaryState.TimelineStart(Math.toIntExact(timeline), start));
+        return starts;
+    }
+
+    /** Returns the comment for a history file that records when a restore made this the cluster's timeline. */
+    public static String restoreComment(long timeline, Instant at) {
+        return restoreCommentPrefix(timeline) + at + "\n";
+    }
+
+    /** Returns the time in the {@link #restoreComment} of the timeline, or empty if the file has none. */
+    public static Optional<Instant> restoredAt(long timeline, String content) {
+        String prefix = restoreCommentPrefix(timeline);
+        return content.lines()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> Instant.parse(line.substring(prefix.length())))
+                .findFirst();
+    }
+
+    private static String restoreCommentPrefix(long timeline) {
+        return "# Holdfast restored timeline " + timeline + " at ";
     }
 }

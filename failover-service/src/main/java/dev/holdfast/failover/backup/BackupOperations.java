@@ -1,0 +1,155 @@
+package dev.holdfast.failover.backup;
+
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.OperationDefinition;
+import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.OperationSubject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+/** Defines the operations on a cluster's repository. They exclude each other, but no failover, drain or restart. */
+public final class BackupOperations {
+
+    public static final String BACKUP = "BACKUP";
+    public static final String VERIFICATION = "BACKUP_VERIFICATION";
+    public static final String SNAPSHOT_DELETION = "SNAPSHOT_DELETION";
+
+    /** The operation type of restores, and the parameter that names the cluster whose backups they read. */
+    public static final String RESTORE = "RESTORE";
+
+    public static final String RESTORE_SOURCE = "source";
+
+    public static final ProblemType NOT_CONFIGURED =
+            ProblemType.of(409, "backups-not-configured", "The cluster has no backup repository");
+
+    static final String TAKE_BACKUP = "backup";
+    static final String APPLY_RETENTION = "apply-retention";
+    static final String VERIFY = "verify";
+    static final String RELEASE_SNAPSHOT = "release-snapshot";
+
+    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+
+    private BackupOperations() {}
+
+    static List<String> locks(ClusterId cluster) {
+        return List.of("backups/" + cluster);
+    }
+
+    /** Returns the cluster's repository, or throws {@code backups-not-configured}. */
+    public static BackupLocation requireLocation(Cluster cluster) {
+        return location(cluster)
+                .orElseThrow(() -> new ProblemException(
+                        NOT_CONFIGURED, "Cluster " + cluster.id() + " has no backups; declare postgresql.backup."));
+    }
+
+    public static Optional<BackupLocation> location(Cluster cluster) {
+        return cluster.settings().backup().map(settings -> new BackupLocation(cluster.id(), settings));
+    }
+
+    /** Returns the cluster's primary, unless it has none or is being replaced. */
+    public static Optional<Node> primaryNode(ClusterSnapshot cluster) {
+        return cluster.primary()
+                .map(stored -> stored.record().primaryState())
+                .filter(PrimaryState::confirmed)
+                .flatMap(state -> cluster.nodes().stream()
+                        .filter(node -> node.id().equals(state.primary()))
+                        .findFirst());
+    }
+
+    /** Returns the nodes with the healthy ones first, and among those the standbys first. */
+    public static List<Node> standbysFirst(ClusterSnapshot cluster) {
+        Optional<Node> primary = primaryNode(cluster);
+        return cluster.nodes().stream()
+                .sorted(Comparator.comparing((Node node) -> !isHealthy(cluster, node))
+                        .thenComparing(node -> primary.equals(Optional.of(node))))
+                .toList();
+    }
+
+    public static boolean isHealthy(ClusterSnapshot cluster, Node node) {
+        return cluster.healthOf(node.id()).map(NodeHealth::status).equals(Optional.of(HealthStatus.HEALTHY));
+    }
+
+    /** Defines a backup of the primary, followed by retention. A snapshot is a full backup with a name. */
+    public static OperationDefinition backUp(StateView view, ClusterId cluster, BackupType type, Optional<String> snapshot) {
+        requireLocation(FailoverCommands.requirePostgresCluster(view, cluster).cluster());
+        FailoverCommands.requirePrimary(view, cluster);
+        return define(
+                BACKUP,
+                cluster,
+                new JobAction.TakeBackup(type, snapshot),
+                step(TAKE_BACKUP, Optional.empty()),
+                step(APPLY_RETENTION, Optional.empty(), TAKE_BACKUP));
+    }
+
+    /** Defines a restore into a scratch instance with checks, on a standby if one is healthy. */
+    public static OperationDefinition verify(StateView view, ClusterId cluster, RecoveryTarget target) {
+        ClusterSnapshot snapshot = FailoverCommands.requirePostgresCluster(view, cluster);
+        requireLocation(snapshot.cluster());
+        requireConsistent(target);
+        Node node = standbysFirst(snapshot).stream()
+                .findFirst()
+                .orElseThrow(() -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Cluster " + cluster + " has no node."));
+        return define(VERIFICATION, cluster, target, step(VERIFY, Optional.of(node.id())));
+    }
+
+    /** Defines the removal of a snapshot's name, followed by retention. */
+    public static OperationDefinition deleteSnapshot(StateView view, ClusterId cluster, String name) {
+        requireLocation(FailoverCommands.requirePostgresCluster(view, cluster).cluster());
+        FailoverCommands.requirePrimary(view, cluster);
+        return define(
+                SNAPSHOT_DELETION,
+                cluster,
+                new JobAction.ReleaseSnapshot(name),
+                step(RELEASE_SNAPSHOT, Optional.empty()),
+                step(APPLY_RETENTION, Optional.empty(), RELEASE_SNAPSHOT));
+    }
+
+    /** Throws {@code validation-failed} if the target's fields contradict each other. */
+    public static void requireConsistent(RecoveryTarget target) {
+        target.conflict().ifPresent(conflict -> {
+            throw ProblemException.ofField(ProblemCode.VALIDATION_FAILED, "target", conflict);
+        });
+    }
+
+    /** Returns a step whose ID is its kind. */
+    public static OperationStep step(String kind, Optional<NodeId> node, String... dependsOn) {
+        return OperationStep.pending(kind, kind, node, Map.of(), List.of(dependsOn));
+    }
+
+    /** Converts a record to the parameters of an operation. */
+    public static Map<String, Object> toParameters(Object value) {
+        Map<String, Object> parameters = MAPPER.convertValue(value, new TypeReference<>() {});
+        parameters.values().removeIf(Objects::isNull);
+        return parameters;
+    }
+
+    public static <T> T parameters(StepGraph graph, Class<T> type) {
+        return MAPPER.convertValue(graph.operation().parameters(), type);
+    }
+
+    private static OperationDefinition define(String type, ClusterId cluster, Object parameters, OperationStep... steps) {
+        return new OperationDefinition(
+                type, OperationSubject.of(cluster, Optional.empty()), locks(cluster), toParameters(parameters), List.of(steps));
+    }
+}

@@ -1,0 +1,144 @@
+package dev.holdfast.failover.backup;
+
+import dev.holdfast.api.backup.ArchiveStatus;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.RecoveryPlanner;
+import dev.holdfast.model.backup.RetentionPlan;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.Operations;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.web.client.RestClientException;
+import dev.holdfast.platform.store.operation.Operation;
+/** Collects the state of a cluster's backups from its agents. Methods block, so call them outside of transactions. */
+public final class BackupQueries {
+
+    static final String NO_BACKUP = "The repository has no backup yet.";
+
+    private final ClusterStateStore store;
+    private final JobClient jobs;
+
+    BackupQueries(ClusterStateStore store, JobClient jobs) {
+        this.store = store;
+        this.jobs = jobs;
+    }
+
+    /** The inputs from the store. */
+    record StoredBackups(
+            ClusterSnapshot cluster,
+            BackupState state,
+            Optional<Operation> active,
+            Optional<Operation> lastBackup) {
+
+        static StoredBackups read(StateView view, ClusterId id) {
+            return new StoredBackups(
+                    FailoverCommands.requirePostgresCluster(view, id),
+                    BackupState.of(view, id),
+                    Operations.lockHolder(view, BackupOperations.locks(id)),
+                    view.operationsOfType(BackupOperations.BACKUP, Optional.of(id), Optional.empty(), 1).stream()
+                            .findFirst());
+        }
+    }
+
+    /**
+     * Returns the status, after sending the declared repository to each agent. Unreachable agents and repositories are
+     * listed as problems.
+     *
+     * @throws ProblemException if the cluster does not exist or has no backups declared
+     */
+    public BackupStatus status(ClusterId id) {
+        StoredBackups stored = store.read(view -> StoredBackups.read(view, id));
+        BackupLocation location = BackupOperations.requireLocation(stored.cluster().cluster());
+        List<String> problems = new ArrayList<>();
+        Optional<ArchiveStatus> primary = configureArchiving(stored.cluster(), location, problems);
+        BackupCatalog catalog = BackupCatalog.EMPTY;
+        try {
+            catalog = jobs.catalog(BackupOperations.standbysFirst(stored.cluster()), location);
+            problems.addAll(findCatalogProblems(catalog, location.settings()));
+        } catch (ProblemException e) {
+            problems.add(e.detail());
+        }
+        stored.lastBackup()
+                .filter(operation -> operation.state() == OperationState.FAILED)
+                .ifPresent(operation -> problems.add("The last backup failed. " + operation.outcome().orElse("")));
+        stored.state()
+                .lastVerification()
+                .filter(report -> !report.problems().isEmpty())
+                .ifPresent(report -> problems.add("The last verification failed. " + String.join(" ", report.problems())));
+        return new BackupStatus(
+                id,
+                location.settings().repository().location(),
+                primary.filter(status -> status.enabled() && status.error().isEmpty()).isPresent(),
+                primary.map(ArchiveStatus::pendingSegments),
+                catalog.backups(),
+                new RecoveryPlanner(catalog).windows(),
+                stored.state().lastVerification(),
+                stored.active()
+                        .map(operation -> new BackupStatus.RunningBackup(
+                                operation.id(),
+                                operation.type(),
+                                jobs.progress(operation, BackupOperations.standbysFirst(stored.cluster())))),
+                problems);
+    }
+
+    /**
+     * Lists the cluster's repository.
+     *
+     * @throws ProblemException if the cluster has no backups declared, or the repository cannot be read
+     */
+    public BackupCatalog catalog(ClusterId id) {
+        ClusterSnapshot cluster = store.read(view -> FailoverCommands.requirePostgresCluster(view, id));
+        return jobs.catalog(BackupOperations.standbysFirst(cluster), BackupOperations.requireLocation(cluster.cluster()));
+    }
+
+    private static List<String> findCatalogProblems(BackupCatalog catalog, BackupSettings settings) {
+        return catalog.backups().isEmpty()
+                ? List.of(NO_BACKUP)
+                : new RecoveryPlanner(catalog).findMissingWal(RetentionPlan.of(catalog.backups(), settings).continuousFrom());
+    }
+
+    /** The primary comes first, because it initializes the repository. Returns its status. */
+    private Optional<ArchiveStatus> configureArchiving(
+            ClusterSnapshot cluster, BackupLocation location, List<String> problems) {
+        Optional<Node> primary = BackupOperations.primaryNode(cluster);
+        if (primary.isEmpty()) {
+            problems.add("The cluster has no primary, so no WAL is archived.");
+            return Optional.empty();
+        }
+        Optional<ArchiveStatus> status = configure(primary.get(), location, problems);
+        // A standby would only repeat the primary's error.
+        if (status.flatMap(ArchiveStatus::error).isEmpty()) {
+            cluster.nodes().stream()
+                    .filter(node -> !node.equals(primary.get()) && BackupOperations.isHealthy(cluster, node))
+                    .forEach(node -> configure(node, location, problems));
+        }
+        return status;
+    }
+
+    private Optional<ArchiveStatus> configure(Node node, BackupLocation location, List<String> problems) {
+        try {
+            ArchiveStatus status = jobs.agentOf(node).configureArchive(location);
+            if (status.error().isPresent()) {
+                problems.add("Node " + node.id() + " cannot archive WAL: " + status.error().get());
+            } else if (!status.enabled()) {
+                problems.add("Node " + node.id() + " must be restarted to enable WAL archiving. Standbys are restarted"
+                        + " automatically; switch over or restart the primary.");
+            }
+            return Optional.of(status);
+        } catch (RestClientException e) {
+            problems.add("The agent of " + node.id() + " is unreachable: " + CallFailures.describe(e));
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package dev.holdfast.failover.backup;
+
+import dev.holdfast.api.backup.ArchiveStatus;
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.Operations;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+/**
+ * Keeps each cluster's agents configured with its repository, takes the first backup, and publishes the state of the
+ * backups in metrics and the journal.
+ */
+final class BackupReconciler implements Reconciler<ClusterId> {
+
+    static final String ACTOR = "failover-service";
+
+    private static final Logger log = LoggerFactory.getLogger(BackupReconciler.class);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /** Applies to a new problem, which is usually a cluster that is starting or failing over. */
+    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(3);
+
+    private static final Duration FIRST_BACKUP_RETRY = Duration.ofMinutes(5);
+
+    private final ClusterStateStore store;
+    private final Supplier<ClusterState> cache;
+    private final BackupQueries queries;
+    private final JobClient jobs;
+    private final BackupMetrics metrics;
+    private final Supplier<UUID> ids;
+    private final Map<ClusterId, Instant> problemsSince = new ConcurrentHashMap<>();
+
+    /** The clusters that may have a {@link BackupState}; null until it is loaded. */
+    private volatile @Nullable Set<ClusterId> known;
+
+    BackupReconciler(
+            ClusterStateStore store,
+            Supplier<ClusterState> cache,
+            BackupQueries queries,
+            JobClient jobs,
+            BackupMetrics metrics,
+            Supplier<UUID> ids) {
+        this.store = store;
+        this.cache = cache;
+        this.queries = queries;
+        this.jobs = jobs;
+        this.metrics = metrics;
+        this.ids = ids;
+    }
+
+    /** A cluster remains a key after its backups were removed, until its agents have forgotten the repository. */
+    @Override
+    public Set<ClusterId> keys() {
+        Set<ClusterId> keys = known;
+        if (keys == null) {
+            keys = ConcurrentHashMap.newKeySet();
+            keys.addAll(store.read(view -> view.resources(BackupState.TYPE)).stream().map(BackupState::cluster).toList());
+            known = keys;
+        }
+        for (ClusterSnapshot snapshot : cache.get().clusters().values()) {
+            if (snapshot.cluster().settings().backup().isPresent()) {
+                keys.add(snapshot.cluster().id());
+            }
+        }
+        return Set.copyOf(keys);
+    }
+
+    @Override
+    public Optional<String> leaseName(ClusterId cluster) {
+        return Optional.of("backups");
+    }
+
+    @Override
+    public Duration reconcile(ClusterId id, ReconcileContext context) {
+        Optional<ClusterSnapshot> cluster = store.read(view -> view.clusterSnapshot(id));
+        if (cluster.flatMap(snapshot -> snapshot.cluster().settings().backup()).isEmpty()) {
+            return disable(id, cluster, context);
+        }
+        BackupStatus status = queries.status(id);
+        metrics.update(status);
+        Instant now = context.now();
+        if (status.problems().isEmpty()) {
+            problemsSince.remove(id);
+        }
+        boolean isNewProblem = !status.problems().isEmpty()
+                && problemsSince.computeIfAbsent(id, _ -> now).plus(INTERVAL).isAfter(now);
+        Function<StateView, Optional<BackupEvent>> event = view -> findEvent(view, status, isNewProblem);
+        context.commit(store.read(event), Optional::isPresent, event, (change, type) -> record(change, type.orElseThrow(), status));
+        if (status.archiving() && status.problems().contains(BackupQueries.NO_BACKUP)) {
+            Function<StateView, Boolean> due = view -> isFirstBackupDue(view, id);
+            context.commit(store.read(due), Boolean::booleanValue, due, (change, _) -> Operations.start(
+                    change,
+                    new OperationId(ids.get()),
+                    BackupOperations.backUp(change, id, BackupType.FULL, Optional.empty()),
+                    Optional.empty(),
+                    ACTOR));
+        }
+        return isNewProblem ? SHORT_INTERVAL : INTERVAL;
+    }
+
+    @Override
+    public void release(ClusterId cluster) {
+        problemsSince.remove(cluster);
+        metrics.remove(cluster);
+    }
+
+    private static Optional<BackupEvent> findEvent(StateView view, BackupStatus status, boolean isNewProblem) {
+        if (view.cluster(status.cluster()).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<BackupState> state = view.resource(BackupState.TYPE, status.cluster());
+        if (state.isEmpty()) {
+            return Optional.of(BackupEvent.BACKUPS_ENABLED);
+        }
+        if (isNewProblem || state.get().degraded() != status.problems().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(state.get().degraded() ? BackupEvent.BACKUPS_RECOVERED : BackupEvent.BACKUPS_DEGRADED);
+    }
+
+    private static void record(StateChange change, BackupEvent type, BackupStatus status) {
+        boolean degraded = type == BackupEvent.BACKUPS_DEGRADED;
+        String message = type == BackupEvent.BACKUPS_ENABLED
+                ? "Enabled backups to " + status.repository() + "."
+                : degraded ? String.join(" ", status.problems()) : "Backups and WAL archiving work again.";
+        change.record(JournalEntry.of(type, ACTOR, message).about(status.cluster()));
+        change.put(BackupState.TYPE, BackupState.of(change, status.cluster()).withDegraded(degraded));
+    }
+
+    private static boolean isFirstBackupDue(StateView view, ClusterId id) {
+        if (view.primary(id).isEmpty() || view.cluster(id).flatMap(BackupOperations::location).isEmpty()) {
+            return false;
+        }
+        BackupQueries.StoredBackups stored = BackupQueries.StoredBackups.read(view, id);
+        return stored.active().isEmpty()
+                && stored.lastBackup()
+                        .flatMap(operation -> operation.endedAt())
+                        .filter(endedAt -> endedAt.plus(FIRST_BACKUP_RETRY).isAfter(view.now()))
+                        .isEmpty();
+    }
+
+    private Duration disable(ClusterId id, Optional<ClusterSnapshot> cluster, ReconcileContext context) {
+        release(id);
+        boolean pending = false;
+        for (Node node : cluster.map(ClusterSnapshot::nodes).orElse(List.of())) {
+            try {
+                if (node.failover().agent().isPresent()) {
+                    ArchiveStatus status = jobs.agentOf(node).removeArchive();
+                    pending |= status.enabled() || status.error().isPresent();
+                }
+            } catch (RestClientException e) {
+                log.debug("Cannot remove the repository settings from {}", node.id(), e);
+                pending = true;
+            }
+        }
+        if (pending) {
+            return context.backOff();
+        }
+        Function<StateView, Boolean> isStored = view -> view.resource(BackupState.TYPE, id).isPresent();
+        context.commit(store.read(isStored), Boolean::booleanValue, isStored, (change, _) -> {
+            change.record(JournalEntry.of(BackupEvent.BACKUPS_DISABLED, ACTOR, "Disabled backups. The repository is unchanged.")
+                    .about(id));
+            change.delete(BackupState.TYPE, id);
+        });
+        Objects.requireNonNull(known).remove(id);
+        return INTERVAL;
+    }
+}

@@ -1,0 +1,141 @@
+package dev.holdfast.failover.backup;
+
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.failover.job.PolledStep;
+import dev.holdfast.failover.job.StepCall;
+import dev.holdfast.failover.job.StepCalls;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.VerificationReport;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.OperationRules;
+import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.operation.StepHandler;
+import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+/** The steps of backups, verifications and snapshot deletions. Each runs one job on an agent. */
+final class BackupRules implements OperationRules<StepCall> {
+
+    /** Bounds a job that hangs, and is still enough for tens of terabytes. */
+    static final Duration JOB_TIMEOUT = Duration.ofDays(2);
+
+    /** A backup fails when its primary does, and is then repeated on the new one. */
+    private static final int PRIMARY_ATTEMPTS = 3;
+
+    private static final String CANCEL = "cancel-job";
+
+    private final ClusterStateStore store;
+    private final JobClient jobs;
+    private final StepGraph graph;
+    private final StepCalls calls;
+    private final ClusterId id;
+    private final Optional<ClusterSnapshot> cluster;
+    private final boolean isBeingRestored;
+
+    BackupRules(ClusterStateStore store, JobClient jobs, StateView view, StepGraph graph, StepCalls calls) {
+        this.store = store;
+        this.jobs = jobs;
+        this.graph = graph;
+        this.calls = calls;
+        this.id = graph.operation().subject().cluster().orElseThrow();
+        this.cluster = view.clusterSnapshot(id);
+        this.isBeingRestored = view.activeOperations().stream()
+                .anyMatch(other -> other.type().equals(BackupOperations.RESTORE)
+                        && id.value().equals(other.parameters().get(BackupOperations.RESTORE_SOURCE)));
+    }
+
+    @Override
+    public StepHandler<StepCall> handler(OperationStep step) {
+        return switch (step.kind()) {
+            case BackupOperations.TAKE_BACKUP ->
+                onPrimary(step, "Taking a backup.", BackupOperations.parameters(graph, JobAction.class));
+            case BackupOperations.RELEASE_SNAPSHOT ->
+                onPrimary(step, "Removing the snapshot's name.", BackupOperations.parameters(graph, JobAction.class));
+            case BackupOperations.APPLY_RETENTION ->
+                onPrimary(step, "Deleting expired backups and WAL.", new JobAction.ApplyRetention())
+                        .withSkipReason(Optional.of("A restore is reading the repository.").filter(_ -> isBeingRestored));
+            case BackupOperations.VERIFY -> job(step, "Restoring into a scratch instance.", (snapshot, location) -> verify(step, snapshot, location));
+            case CANCEL ->
+                PolledStep.of(graph, step, calls, "Canceling the job.", Duration.ofMinutes(2), () -> jobs.cancel(
+                                cluster.map(ClusterSnapshot::nodes).orElse(List.of()),
+                                jobId(graph.step(step.dependsOn().getFirst()).orElseThrow())))
+                        .withOptional(true);
+            default -> throw new IllegalArgumentException("Unknown step " + step.kind());
+        };
+    }
+
+    @Override
+    public String describeSuccess() {
+        return graph.steps().stream().map(OperationStep::detail).collect(Collectors.joining(" "));
+    }
+
+    private PolledStep onPrimary(OperationStep step, String detail, JobAction action) {
+        return job(step, detail, (snapshot, location) -> BackupOperations.primaryNode(snapshot)
+                        .flatMap(node -> JobClient.toResult(node, jobs.run(node, jobId(step), location, action, JOB_TIMEOUT))))
+                .withMaxAttempts(PRIMARY_ATTEMPTS);
+    }
+
+    private PolledStep job(
+            OperationStep step, String detail, BiFunction<ClusterSnapshot, BackupLocation, Optional<StepResult>> call) {
+        Optional<BackupLocation> location = cluster.map(ClusterSnapshot::cluster).flatMap(BackupOperations::location);
+        return PolledStep.of(graph, step, calls, detail, JOB_TIMEOUT, () -> location.isPresent()
+                        ? call.apply(cluster.orElseThrow(), location.get())
+                        : PolledStep.failed("The cluster or its postgresql.backup was removed."))
+                .withCompensation(Optional.of(BackupOperations.step(CANCEL, Optional.empty()))
+                        .filter(_ -> step.state() != StepState.SUCCEEDED));
+    }
+
+    private Optional<StepResult> verify(OperationStep step, ClusterSnapshot snapshot, BackupLocation location) {
+        Optional<Node> node = snapshot.nodes().stream()
+                .filter(member -> step.node().equals(Optional.of(member.id())))
+                .findFirst();
+        if (node.isEmpty()) {
+            return PolledStep.failed("The node was removed from the cluster.");
+        }
+        PostgresSettings settings = snapshot.cluster().settings().postgresql().orElseThrow();
+        JobAction action = new JobAction.VerifyBackup(
+                BackupOperations.parameters(graph, RecoveryTarget.class),
+                settings.failover().verification().checks(),
+                settings.parameters());
+        JobStatus status = jobs.run(node.get(), jobId(step), location, action, JOB_TIMEOUT);
+        status.verification()
+                .filter(_ -> status.state() != JobStatus.State.CANCELED)
+                .ifPresent(report -> store.change(change -> storeReport(change, report, status.detail())));
+        return JobClient.toResult(node.get(), status);
+    }
+
+    private BackupState storeReport(StateChange change, VerificationReport report, String detail) {
+        BackupState state = BackupState.of(change, id);
+        boolean isCurrent = change.cluster(id).isPresent()
+                && change.operation(graph.operation().id())
+                        .filter(operation -> !operation.state().isFinal())
+                        .isPresent();
+        if (!isCurrent || state.lastVerification().equals(Optional.of(report))) {
+            return state;
+        }
+        BackupEvent type = report.problems().isEmpty() ? BackupEvent.BACKUP_VERIFIED : BackupEvent.BACKUP_VERIFICATION_FAILED;
+        change.record(JournalEntry.of(type, BackupReconciler.ACTOR, detail)
+                .about(id)
+                .with(BackupOperations.toParameters(report)));
+        return change.put(BackupState.TYPE, state.withLastVerification(Optional.of(report)));
+    }
+
+    private UUID jobId(OperationStep step) {
+        return JobClient.jobId(graph.operation().id(), step);
+    }
+}

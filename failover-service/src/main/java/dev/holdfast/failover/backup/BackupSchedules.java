@@ -1,0 +1,58 @@
+package dev.holdfast.failover.backup;
+
+import dev.holdfast.model.backup.BackupSchedule;
+import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.operation.CronSchedules;
+import dev.holdfast.platform.operation.OperationDefinition;
+import dev.holdfast.platform.operation.OperationScheduler;
+import dev.holdfast.platform.store.StateView;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+/** Derives the schedules of backups and verifications from the cached cluster state. */
+final class BackupSchedules implements Supplier<Map<String, OperationScheduler.Schedule>> {
+
+    private final Supplier<ClusterState> cache;
+
+    BackupSchedules(Supplier<ClusterState> cache) {
+        this.cache = cache;
+    }
+
+    @Override
+    public Map<String, OperationScheduler.Schedule> get() {
+        Map<String, OperationScheduler.Schedule> schedules = new HashMap<>();
+        for (ClusterSnapshot snapshot : cache.get().clusters().values()) {
+            ClusterId id = snapshot.cluster().id();
+            snapshot.cluster().settings().backup().map(BackupSettings::schedule).ifPresent(declared -> {
+                for (BackupType type : BackupType.values()) {
+                    declared.expressionFor(type).ifPresent(cron -> schedules.put(
+                            "backups/" + id + "/" + type.name().toLowerCase(Locale.ROOT),
+                            schedule(id, declared, cron, view -> BackupOperations.backUp(view, id, type, Optional.empty()))));
+                }
+                declared.verification().ifPresent(cron -> schedules.put(
+                        "backups/" + id + "/verification",
+                        schedule(id, declared, cron, view -> BackupOperations.verify(view, id, RecoveryTarget.LATEST))));
+            });
+        }
+        return schedules;
+    }
+
+    /** A cluster that has no database yet, or whose backups were just removed, has nothing to back up. */
+    private static OperationScheduler.Schedule schedule(
+            ClusterId id, BackupSchedule declared, String cron, Function<StateView, OperationDefinition> define) {
+        return new OperationScheduler.Schedule(
+                CronSchedules.parse(cron),
+                CronSchedules.parseZone(declared.timeZone()),
+                (change, _) -> change.primary(id)
+                        .flatMap(_ -> change.cluster(id))
+                        .flatMap(BackupOperations::location)
+                        .map(_ -> define.apply(change)));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.holdfast.failover.backup;
+
+import dev.holdfast.model.backup.VerificationReport;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.store.ResourceType;
+import dev.holdfast.platform.store.StateView;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Optional;
+/**
+ * What the store knows about a cluster's backups. The backups themselves are listed from the repository, so that they
+ * outlive the store.
+ *
+ * @param degraded whether the journal's last word is that the backups have problems
+ */
+@RecordBuilder
+public record BackupState(
+        ClusterId cluster, boolean degraded, Optional<VerificationReport> lastVerification, Revision version)
+        implements BackupStateBuilder.With {
+
+    public static final ResourceType<BackupState> TYPE = ResourceType.of(
+                    "backup-state",
+                    BackupState.class,
+                    state -> List.of(state.cluster()),
+                    BackupState::version,
+                    BackupState::withVersion)
+            .ownedByCluster(BackupState::cluster);
+
+    static BackupState of(StateView view, ClusterId cluster) {
+        return view.resource(TYPE, cluster).orElse(new BackupState(cluster, false, Optional.empty(), Revision.NONE));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.holdfast.failover.backup.api;
+
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.backup.BackupQueries;
+import dev.holdfast.failover.backup.BackupStatus;
+import dev.holdfast.failover.backup.OperationStarter;
+import dev.holdfast.failover.maintenance.api.OperationView;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.web.WriteRequest;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import static java.util.Objects.requireNonNullElse;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+/** Lists, takes and verifies the backups of a cluster. */
+@RestController
+@RequestMapping(path = "/api/v1/clusters/{id}/backups", produces = MediaType.APPLICATION_JSON_VALUE)
+@Tag(name = "Backups")
+class BackupsController {
+
+    /** A request for a backup. The type defaults to {@code FULL}. */
+    record BackupRequest(BackupType type) {
+        BackupRequest {
+            type = requireNonNullElse(type, BackupType.FULL);
+        }
+    }
+
+    /** A request for a restore verification. The target defaults to the end of the archive. */
+    record VerificationRequest(@Valid RecoveryTarget target) {
+        VerificationRequest {
+            target = requireNonNullElse(target, RecoveryTarget.LATEST);
+        }
+    }
+
+    private final BackupQueries queries;
+    private final OperationStarter operations;
+
+    BackupsController(BackupQueries queries, OperationStarter operations) {
+        this.queries = queries;
+        this.operations = operations;
+    }
+
+    @GetMapping
+    @Operation(operationId = "getBackups", summary = "Get backups and recovery windows", description = """
+            Lists the repository, and includes the state of WAL archiving and the progress of a running backup.""")
+    BackupStatus status(@PathVariable ClusterId id) {
+        return queries.status(id);
+    }
+
+    @PostMapping
+    @Operation(operationId = "takeBackup", summary = "Take a backup", description = """
+            Backs up the primary and then applies retention. Cancel it like any other operation.""")
+    @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
+    ResponseEntity<?> backUp(
+            @PathVariable ClusterId id,
+            @Valid @RequestBody(required = false) @Nullable BackupRequest body,
+            WriteRequest write) {
+        BackupRequest request = requireNonNullElse(body, new BackupRequest(BackupType.FULL));
+        return operations.start(write, request, view -> BackupOperations.backUp(view, id, request.type(), Optional.empty()));
+    }
+
+    @PostMapping("/verifications")
+    @Operation(operationId = "verifyBackup", summary = "Verify a backup", description = """
+            Restores into an isolated scratch instance on a standby, and checks WAL continuity, file checksums, the LSN \
+            reached, amcheck and the cluster's consistency queries.""")
+    @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
+    ResponseEntity<?> verify(
+            @PathVariable ClusterId id,
+            @Valid @RequestBody(required = false) @Nullable VerificationRequest body,
+            WriteRequest write) {
+        VerificationRequest request = requireNonNullElse(body, new VerificationRequest(RecoveryTarget.LATEST));
+        return operations.start(write, request, view -> BackupOperations.verify(view, id, request.target()));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.holdfast.failover.backup.api;
+
+import dev.holdfast.api.Page;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.backup.BackupQueries;
+import dev.holdfast.failover.backup.OperationStarter;
+import dev.holdfast.failover.maintenance.api.OperationView;
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.platform.web.WriteRequest;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+/** Lists, takes and deletes database snapshots: full backups that have a name and are exempt from retention. */
+@RestController
+@RequestMapping(path = "/api/v1/snapshots", produces = MediaType.APPLICATION_JSON_VALUE)
+@Tag(name = "Snapshots")
+class SnapshotsController {
+
+    private static final ProblemType NOT_FOUND = ProblemType.of(404, "snapshot-not-found", "No such snapshot");
+    private static final ProblemType EXISTS = ProblemType.of(409, "snapshot-exists", "The snapshot already exists");
+
+    /** A request for a snapshot, whose name must be unique in the cluster. */
+    record SnapshotRequest(
+            @NotNull ClusterId cluster,
+
+            @NotNull
+            @Pattern(
+                    regexp = DnsLabel.PATTERN,
+                    message = "must be lower-case letters, digits and inner hyphens, such as \"before-upgrade\"")
+            String name) {}
+
+    private final BackupQueries queries;
+    private final OperationStarter operations;
+
+    SnapshotsController(BackupQueries queries, OperationStarter operations) {
+        this.queries = queries;
+        this.operations = operations;
+    }
+
+    @GetMapping
+    @Operation(operationId = "listSnapshots", summary = "List database snapshots", description = "Returns the oldest first.")
+    Page<Backup> snapshots(@RequestParam ClusterId cluster) {
+        return new Page<>(
+                queries.catalog(cluster).backups().stream().filter(backup -> backup.snapshot().isPresent()).toList(),
+                Optional.empty());
+    }
+
+    @PostMapping
+    @Operation(operationId = "takeSnapshot", summary = "Take a database snapshot", description = """
+            Takes a full backup that retention never deletes. Restore it with `target.snapshot`.""")
+    @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
+    ResponseEntity<?> take(@Valid @RequestBody SnapshotRequest body, WriteRequest write) {
+        Supplier<BackupCatalog> catalog = OperationStarter.checkInAdvance(() -> queries.catalog(body.cluster()));
+        return operations.start(write, body, view -> {
+            if (catalog.get().snapshot(body.name()).isPresent()) {
+                throw ProblemException.ofField(
+                        EXISTS, "name", "is already used in cluster " + body.cluster() + "; choose another name");
+            }
+            return BackupOperations.backUp(view, body.cluster(), BackupType.FULL, Optional.of(body.name()));
+        });
+    }
+
+    @DeleteMapping("/{cluster}/{name}")
+    @Operation(operationId = "deleteSnapshot", summary = "Delete a database snapshot", description = """
+            Removes the name and applies retention, which deletes the backup unless it is still needed.""")
+    @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
+    ResponseEntity<?> delete(@PathVariable ClusterId cluster, @PathVariable String name, WriteRequest write) {
+        Supplier<BackupCatalog> catalog = OperationStarter.checkInAdvance(() -> queries.catalog(cluster));
+        return operations.start(write, "", view -> {
+            if (catalog.get().snapshot(name).isEmpty()) {
+                throw new ProblemException(NOT_FOUND, "Cluster " + cluster + " has no snapshot with this name.");
+            }
+            return BackupOperations.deleteSnapshot(view, cluster, name);
+        });
+    }
+}

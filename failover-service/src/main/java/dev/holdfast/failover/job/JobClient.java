@@ -1,0 +1,136 @@
+package dev.holdfast.failover.job;
+
+import dev.holdfast.api.backup.BackupAgentApi;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.backup.JobRequest;
+import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestClientResponseException;
+import dev.holdfast.platform.store.operation.Operation;
+/** Calls the backup API of agents. Every method blocks, and throws {@code RestClientException} on failure. */
+public final class JobClient {
+
+    private static final Logger log = LoggerFactory.getLogger(JobClient.class);
+
+    /** Creates API clients for agents. */
+    public interface Factory {
+        BackupAgentApi clientFor(Endpoint address);
+    }
+
+    /**
+     * A job that is running.
+     *
+     * @param percent the progress of the phase, if it is known
+     */
+    public record JobProgress(NodeId node, String phase, Optional<Integer> percent) {}
+
+    private final Factory agents;
+
+    public JobClient(Factory agents) {
+        this.agents = agents;
+    }
+
+    /** Returns the ID of the job for the current attempt of a step. Every replica derives the same one. */
+    public static UUID jobId(OperationId operation, OperationStep step) {
+        return OperationId.derivedFrom(operation + "/" + step.id() + "/" + step.attempts()).value();
+    }
+
+    public BackupAgentApi agentOf(Node node) {
+        return agents.clientFor(node.failover().agent().orElseThrow());
+    }
+
+    /** Starts or polls the job. */
+    public JobStatus run(Node node, UUID job, BackupLocation location, JobAction action, Duration timeout) {
+        return agentOf(node).runJob(job, new JobRequest(node.id(), location, action, timeout));
+    }
+
+    /** Returns the result of the step that runs the job, or empty while the job is running. */
+    public static Optional<StepResult> toResult(Node node, JobStatus status) {
+        return switch (status.state()) {
+            case RUNNING -> Optional.empty();
+            case SUCCEEDED -> PolledStep.succeeded(status.detail());
+            case FAILED, CANCELED -> PolledStep.failed("On " + node.id() + ": " + status.detail());
+        };
+    }
+
+    /** Cancels the job on every node, because a failover may have moved it. Returns empty while it is stopping. */
+    public Optional<StepResult> cancel(List<Node> nodes, UUID job) {
+        List<NodeId> unreachable = new ArrayList<>();
+        boolean stopping = false;
+        for (Node node : nodes) {
+            try {
+                stopping |= agentOf(node).cancelJob(job).state() == JobStatus.State.RUNNING;
+            } catch (RestClientException e) {
+                log.debug("Cannot cancel job {} on {}", job, node.id(), e);
+                unreachable.add(node.id());
+            }
+        }
+        return stopping
+                ? Optional.empty()
+                : PolledStep.succeeded("The job has stopped and its temporary files are deleted"
+                        + (unreachable.isEmpty() ? "." : ", except perhaps on the unreachable " + unreachable + "."));
+    }
+
+    /** Returns the progress of the operation's running job; empty if there is none or its agent is unreachable. */
+    public Optional<JobProgress> progress(Operation operation, List<Node> nodes) {
+        Set<UUID> jobs = operation.steps().stream()
+                .filter(step -> step.state() == StepState.RUNNING)
+                .map(step -> jobId(operation.id(), step))
+                .collect(Collectors.toSet());
+        for (Node node : jobs.isEmpty() ? List.<Node>of() : nodes) {
+            try {
+                for (JobStatus status : agentOf(node).runningJobs()) {
+                    if (jobs.contains(status.id())) {
+                        return Optional.of(new JobProgress(node.id(), status.detail(), status.percent()));
+                    }
+                }
+            } catch (RestClientException e) {
+                log.debug("Cannot list the jobs of {}", node.id(), e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Lists the repository through the first of the nodes that can read it.
+     *
+     * @throws ProblemException with {@code repository-unavailable} and the first node's error if none can
+     */
+    public BackupCatalog catalog(List<Node> nodes, BackupLocation location) {
+        List<String> errors = new ArrayList<>();
+        for (Node node : nodes) {
+            try {
+                return agentOf(node).catalog(location);
+            } catch (RestClientResponseException e) {
+                // The other nodes would most likely get the same error, each after the same timeout.
+                errors.addFirst("On " + node.id() + ": " + CallFailures.detailOrBody(e.getResponseBodyAsString()));
+                break;
+            } catch (RestClientException e) {
+                errors.add("The agent of " + node.id() + " is unreachable: " + CallFailures.describe(e));
+            }
+        }
+        throw new ProblemException(
+                ProblemCode.REPOSITORY_UNAVAILABLE, errors.isEmpty() ? "The cluster has no node." : errors.getFirst());
+    }
+}

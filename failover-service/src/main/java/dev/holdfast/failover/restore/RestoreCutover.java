@@ -1,0 +1,261 @@
+package dev.holdfast.failover.restore;
+
+import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.job.PolledStep;
+import dev.holdfast.failover.primary.PrimaryDecisionInput;
+import dev.holdfast.failover.promotion.BootstrapDecision;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.JournalEventType;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.StepState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.springframework.web.client.RestClientException;
+import dev.holdfast.api.agent.AgentReport;
+/**
+ * Replaces a cluster's data with a recovered database. While it does, the primary record is blocked in an epoch of its
+ * own, so the failover controller sends no commands, and agents reject those that it sent earlier. Each method blocks,
+ * is idempotent, and returns empty to be called again.
+ */
+final class RestoreCutover {
+
+    /** The journal events of a cutover. */
+    enum Event implements JournalEventType {
+        RESTORE_CUTOVER_STARTED,
+        RESTORE_CUTOVER_CANCELED,
+        CLUSTER_RESTORED
+    }
+
+    /** After this time, the restored primary is adopted without a verdict, because observers may be down. */
+    private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(30);
+
+    private final ClusterStateStore store;
+    private final AgentClientFactory agents;
+    private final ClusterAgentClient survey;
+    private final OperationId operation;
+    private final ClusterSnapshot cluster;
+    private final RestoreParameters parameters;
+
+    /** The snapshot is from a decision in which the calling step was running. */
+    RestoreCutover(RestoreClients clients, OperationId operation, ClusterSnapshot cluster, RestoreParameters parameters) {
+        this.store = clients.store();
+        this.agents = clients.agents();
+        this.survey = clients.survey();
+        this.operation = operation;
+        this.cluster = cluster;
+        this.parameters = parameters;
+    }
+
+    static boolean isSuspended(PrimaryRecord record) {
+        return record.blocked().map(Rejection::code).equals(Optional.of(Rejection.Code.RESTORE_IN_PROGRESS));
+    }
+
+    /** Checks that a cluster without a primary has no data that the restore would replace. */
+    Optional<StepResult> checkNodes() {
+        if (cluster.primary().isPresent()) {
+            return PolledStep.failed("The cluster got a primary during the restore; repeat it with confirm.");
+        }
+        List<NodeId> withData = reports().values().stream()
+                .filter(report -> report.state() != PostgresState.ABSENT)
+                .map(AgentReport::node)
+                .filter(node -> !(parameters.confirmed() && node.equals(parameters.node())))
+                .toList();
+        return withData.isEmpty()
+                ? PolledStep.succeeded("No node has data that must be kept.")
+                : PolledStep.failed("The nodes " + withData + " already have a database. Move their data directories away,"
+                        + " or set node and confirm if it is only one.");
+    }
+
+    /** Blocks the primary record in a new epoch, once every agent responds and no failover is changing roles. */
+    Optional<StepResult> suspend() {
+        Collection<AgentReport> reports = reports().values();
+        return changeRecord(RestoreOperations.SUSPEND, (change, stored) -> {
+            PrimaryRecord record = stored.record();
+            if (record.blocked().equals(Optional.of(rejection()))) {
+                return PolledStep.succeeded("Automatic failover is suspended.");
+            }
+            if (record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING) {
+                return Optional.empty();
+            }
+            if (record.blocked().map(Rejection::code).equals(Optional.of(Rejection.Code.STALE_RECORD))
+                    || reports.stream().anyMatch(report -> report.acceptedToken().compareTo(record.fencingToken()) > 0)) {
+                return PolledStep.failed("The stored primary record is stale; resolve STALE_RECORD first.");
+            }
+            if (record.primaryState().highestTimeline() > parameters.reservedTimeline()) {
+                return PolledStep.failed("A failover happened during the restore and may have used the timeline ID of the"
+                        + " restored data; start the restore again.");
+            }
+            // The fence uses the step before this one, so that a delayed fence cannot stop the restored server.
+            PrimaryRecord suspended = record.withFencingToken(nextEpoch(record, 2))
+                    .transitionTo(FailoverPhase.BLOCKED, change.now(), Optional.of(rejection()));
+            write(change, stored.with(suspended), Event.RESTORE_CUTOVER_STARTED, "Stopping all servers to restore the cluster to "
+                    + parameters.target().describe());
+            return PolledStep.succeeded("Suspended automatic failover.");
+        });
+    }
+
+    /** Stops every server. The primary comes first, so that it stops cleanly with its standbys. */
+    Optional<StepResult> fence() {
+        Optional<FencingToken> token = cutoverToken();
+        if (token.isEmpty()) {
+            return PolledStep.failed("The cluster was declared again during the restore.");
+        }
+        FencingToken earlier = new FencingToken(token.get().epoch(), token.get().step() - 1);
+        Optional<Node> primary = BackupOperations.primaryNode(cluster);
+        for (Node node : cluster.nodes().stream()
+                .sorted(Comparator.comparing(member -> !primary.equals(Optional.of(member))))
+                .toList()) {
+            if (send(node, earlier, new CommandAction.Fence(CommandAction.FenceMode.FAST)).outcome() != CommandOutcome.DONE) {
+                return Optional.empty();
+            }
+        }
+        return PolledStep.succeeded("All servers are stopped.");
+    }
+
+    /** Swaps in the recovered data and starts it. This is the point of no return, because it then archives WAL. */
+    Optional<StepResult> install(Node node, UUID job) {
+        Optional<FencingToken> token = parameters.inPlace()
+                ? cutoverToken()
+                : Optional.of(BootstrapDecision.highestToken(decisionReports(reports()).values()));
+        if (token.isEmpty()) {
+            return PolledStep.failed("The cluster was declared again during the restore.");
+        }
+        Map<String, String> serverParameters = cluster.cluster().settings().postgresql().orElseThrow().effectiveParameters();
+        CommandResponse response = send(node, token.get(), new CommandAction.Restore(job, serverParameters));
+        return switch (response.outcome()) {
+            case DONE -> PolledStep.succeeded("Started the restored database on " + node.id()
+                    + response.retainedDirectory().map(path -> "; its old data is in " + path).orElse("") + ".");
+            case FAILED -> PolledStep.failed("On " + node.id() + ": " + response.detail());
+            case IN_PROGRESS, SUPERSEDED -> Optional.empty();
+        };
+    }
+
+    /** Replaces the primary record. The failover controller then clones every other node from the restored one. */
+    Optional<StepResult> adopt(Node node, UUID job, Instant startedAt) {
+        if (cutoverToken().isEmpty()) {
+            return PolledStep.succeeded(node.id() + " is the primary.");
+        }
+        // Repeating the command starts the server again if it has crashed since.
+        if (install(node, job).isEmpty()) {
+            return Optional.empty();
+        }
+        var reports = decisionReports(Map.of(node.id(), reportOf(node)));
+        return changeRecord(RestoreOperations.ADOPT, (change, stored) -> {
+            ClusterSnapshot current = change.clusterSnapshot(stored.cluster()).orElseThrow();
+            boolean mayAdopt = stored.record().blocked().equals(Optional.of(rejection()))
+                    && reports.values().stream().allMatch(report -> report.isPrimary())
+                    && (BackupOperations.isHealthy(current, node) || change.now().isAfter(startedAt.plus(VERDICT_TIMEOUT)));
+            if (!mayAdopt) {
+                return Optional.empty();
+            }
+            PrimaryRecord record = PrimaryDecisionInput.of(change, current, reports)
+                    .restoredRecord(node.id(), nextEpoch(stored.record(), 1));
+            write(
+                    change,
+                    stored.with(record).withScheduled(Optional.empty()).withHooks(stored.hooks().withoutActiveFailover()),
+                    Event.CLUSTER_RESTORED,
+                    "Restored the cluster to " + parameters.target().describe() + " with primary " + node.id()
+                            + " on timeline " + record.primaryState().timeline());
+            return PolledStep.succeeded(node.id() + " is the primary.");
+        });
+    }
+
+    /** Hands the unchanged data back to the failover controller, which starts the old primary or replaces it. */
+    Optional<StepResult> resume(String step) {
+        return changeRecord(step, (change, stored) -> {
+            PrimaryRecord record = stored.record();
+            if (record.blocked().equals(Optional.of(rejection()))) {
+                PrimaryRecord resumed = record.withFencingToken(nextEpoch(record, 1))
+                        .transitionTo(FailoverPhase.SUSPECTED, change.now(), Optional.empty());
+                write(change, stored.with(resumed), Event.RESTORE_CUTOVER_CANCELED, "Starting the servers again with their old data");
+            }
+            return PolledStep.succeeded("Automatic failover is active.");
+        });
+    }
+
+    /** A replica that was paused must not change the record after its step has ended. */
+    private Optional<StepResult> changeRecord(String step, BiFunction<StateChange, ClusterPrimary, Optional<StepResult>> work) {
+        return store.change(change -> {
+            boolean isRunning = change.operation(operation).filter(current -> !current.state().isFinal()).stream()
+                    .flatMap(current -> current.steps().stream())
+                    .anyMatch(current -> current.id().equals(step) && current.state() == StepState.RUNNING);
+            Optional<ClusterPrimary> stored = change.primary(cluster.cluster().id());
+            if (stored.isEmpty()) {
+                return PolledStep.failed("The cluster was deleted during the restore.");
+            }
+            return isRunning ? work.apply(change, stored.get()) : Optional.<StepResult>empty();
+        });
+    }
+
+    private void write(StateChange change, ClusterPrimary next, Event type, String message) {
+        long epoch = next.record().fencingToken().epoch();
+        change.record(JournalEntry.of(type, "failover-service", message + " (epoch " + epoch + ").")
+                .about(next.cluster())
+                .with(Map.of("operation", operation.toString(), "epoch", epoch)));
+        change.put(next);
+    }
+
+    private Rejection rejection() {
+        return new Rejection(Rejection.Code.RESTORE_IN_PROGRESS, "restore " + operation + " is replacing the cluster's data");
+    }
+
+    private Optional<FencingToken> cutoverToken() {
+        return cluster.primary()
+                .map(ClusterPrimary::record)
+                .filter(record -> record.blocked().equals(Optional.of(rejection())))
+                .map(PrimaryRecord::fencingToken);
+    }
+
+    private static FencingToken nextEpoch(PrimaryRecord record, int steps) {
+        return new FencingToken(record.fencingToken().epoch() + 1, record.fencingToken().step() + steps);
+    }
+
+    private CommandResponse send(Node node, FencingToken token, CommandAction action) {
+        return agents.clientFor(node.failover().agent().orElseThrow())
+                .execute(new AgentCommand(cluster.cluster().id(), node.id(), token, action));
+    }
+
+    /** Throws unless every agent responds, because a server that cannot be stopped could keep accepting writes. */
+    private Map<NodeId, AgentReport> reports() {
+        return cluster.nodes().stream().collect(Collectors.toMap(Node::id, this::reportOf));
+    }
+
+    private AgentReport reportOf(Node node) {
+        try {
+            return agents.clientFor(node.failover().agent().orElseThrow())
+                    .state(Optional.empty(), Optional.empty(), Optional.empty());
+        } catch (RestClientException e) {
+            throw new RestClientException(node.id() + " must respond or be removed from the cluster (" + CallFailures.describe(e) + ")");
+        }
+    }
+
+    private Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> decisionReports(Map<NodeId, AgentReport> reports) {
+        return survey.toDecisionReports(new ClusterAgentClient.StatusResponses(reports, Map.of(), 0));
+    }
+}

@@ -1,0 +1,190 @@
+package dev.holdfast.failover.restore;
+
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.failover.job.PolledStep;
+import dev.holdfast.failover.job.StepCall;
+import dev.holdfast.failover.job.StepCalls;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.OperationRules;
+import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.operation.StepHandler;
+import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/** The steps of a restore. Until {@code install} starts, a failure or cancellation leaves the old data in service. */
+final class RestoreRules implements OperationRules<StepCall> {
+
+    private static final String DISCARD = "discard";
+    private static final String RESUME = "resume-failover";
+
+    private static final Duration LONG_TIMEOUT = Duration.ofDays(2);
+    private static final Duration CUTOVER_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMinutes(2);
+
+    /** The source is often down when it is restored. */
+    private static final Duration SOURCE_UNREACHABLE_LIMIT = Duration.ofSeconds(2);
+
+    /** Clients have no primary while the servers are being fenced. */
+    private static final Duration FENCE_UNREACHABLE_LIMIT = Duration.ofSeconds(30);
+
+    private static final int INSTALL_ATTEMPTS = 3;
+
+    private final RestoreClients clients;
+    private final StepGraph graph;
+    private final StepCalls calls;
+    private final RestoreParameters parameters;
+    private final Optional<ClusterSnapshot> cluster;
+    private final Optional<ClusterSnapshot> source;
+
+    RestoreRules(RestoreClients clients, StateView view, StepGraph graph, StepCalls calls) {
+        this.clients = clients;
+        this.graph = graph;
+        this.calls = calls;
+        this.parameters = BackupOperations.parameters(graph, RestoreParameters.class);
+        ClusterId id = graph.operation().subject().cluster().orElseThrow();
+        this.cluster = view.clusterSnapshot(id).filter(found -> found.cluster().settings().postgresql().isPresent());
+        this.source = id.equals(parameters.source()) ? cluster : view.clusterSnapshot(parameters.source());
+    }
+
+    @Override
+    public StepHandler<StepCall> handler(OperationStep step) {
+        return switch (step.kind()) {
+            case RestoreOperations.ARCHIVE_WAL -> archiveWal(step, source);
+            case RestoreOperations.ARCHIVE_LAST_WAL -> archiveWal(step, cluster);
+            case RestoreOperations.RECOVER ->
+                onNode(step, "Restoring next to the data directory of " + parameters.node() + ".", LONG_TIMEOUT, this::recover)
+                        .withCompensation(undo(DISCARD));
+            case RestoreOperations.CHECK_NODES ->
+                onNode(step, "Checking that the nodes are empty.", SHORT_TIMEOUT, _ -> cutover().checkNodes());
+            case RestoreOperations.SUSPEND ->
+                onNode(step, "Suspending automatic failover.", CUTOVER_TIMEOUT, _ -> cutover().suspend())
+                        .withCompensation(undo(RESUME).filter(_ -> parameters.resumable() && !hasInstallStarted()));
+            case RestoreOperations.FENCE ->
+                onNode(step, "Stopping all servers.", SHORT_TIMEOUT, _ -> cutover().fence())
+                        .withUnreachableLimit(FENCE_UNREACHABLE_LIMIT);
+            case RestoreOperations.INSTALL ->
+                onNode(step, "Replacing the data directory.", CUTOVER_TIMEOUT, node -> cutover().install(node, recoveryJob()))
+                        .withMaxAttempts(INSTALL_ATTEMPTS)
+                        .withNeeded(hasInstallStarted());
+            case RestoreOperations.ADOPT ->
+                onNode(step, "Waiting for the restored primary to be healthy.", CUTOVER_TIMEOUT, node -> cutover()
+                                .adopt(node, recoveryJob(), step.startedAt().orElseThrow()))
+                        .withNeeded(hasSucceeded(RestoreOperations.INSTALL));
+            case RestoreOperations.AWAIT_STANDBYS ->
+                onNode(step, "Cloning the standbys. Commits wait for the synchronous ones.", LONG_TIMEOUT, _ -> awaitStandbys())
+                        .withOptional(true);
+            case DISCARD ->
+                onNode(step, "Deleting the restored data.", CUTOVER_TIMEOUT, node -> clients.jobs().cancel(List.of(node), recoveryJob()))
+                        .withOptional(true);
+            case RESUME ->
+                PolledStep.of(graph, step, calls, "Resuming automatic failover.", LONG_TIMEOUT, () -> cluster.isPresent()
+                        ? cutover().resume(RESUME)
+                        : PolledStep.succeeded("The cluster was deleted."));
+            default -> throw new IllegalArgumentException("Unknown step " + step.kind());
+        };
+    }
+
+    @Override
+    public String describeSuccess() {
+        return Stream.of(RestoreOperations.RECOVER, RestoreOperations.INSTALL, RestoreOperations.AWAIT_STANDBYS)
+                .map(id -> graph.step(id).orElseThrow().detail())
+                .collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public String describeSubject() {
+        if (hasSucceeded(parameters.inPlace() ? RestoreOperations.ADOPT : RestoreOperations.INSTALL)) {
+            return "The restored data is in service, because it had already replaced the old data.";
+        }
+        return hasInstallStarted() || !parameters.resumable()
+                ? "The cluster stays down until a restore succeeds. Each node still has its old data, in its data"
+                        + " directory or next to it."
+                : "The cluster's data is unchanged.";
+    }
+
+    /** Makes everything up to now recoverable. A restore must also work without this, when the primary is lost. */
+    private PolledStep archiveWal(OperationStep step, Optional<ClusterSnapshot> owner) {
+        Optional<BackupLocation> location = owner.map(ClusterSnapshot::cluster).flatMap(BackupOperations::location);
+        Optional<Node> primary = owner.flatMap(BackupOperations::primaryNode).filter(_ -> location.isPresent());
+        String skipReason = "No primary is archiving WAL.";
+        return PolledStep.of(graph, step, calls, "Archiving the current WAL segment.", SHORT_TIMEOUT, () -> primary.isEmpty()
+                        ? PolledStep.failed(skipReason)
+                        : JobClient.toResult(primary.get(), clients.jobs().run(
+                                primary.get(), jobId(step), location.orElseThrow(), new JobAction.ArchiveWal(), SHORT_TIMEOUT)))
+                .withOptional(true)
+                .withUnreachableLimit(SOURCE_UNREACHABLE_LIMIT)
+                .withSkipReason(Optional.of(skipReason).filter(_ -> primary.isEmpty()));
+    }
+
+    private Optional<StepResult> recover(Node node) {
+        Cluster declared = cluster.orElseThrow().cluster();
+        Optional<BackupLocation> own = BackupOperations.location(declared);
+        Optional<BackupLocation> location = source.map(ClusterSnapshot::cluster)
+                .flatMap(BackupOperations::location)
+                .or(() -> own.map(found -> new BackupLocation(parameters.source(), found.settings())));
+        if (location.isEmpty()) {
+            return PolledStep.failed("postgresql.backup was removed during the restore.");
+        }
+        JobAction action = new JobAction.StageRestore(
+                parameters.target(),
+                parameters.reservedTimeline(),
+                own,
+                declared.settings().postgresql().orElseThrow().parameters());
+        return JobClient.toResult(node, clients.jobs().run(node, recoveryJob(), location.get(), action, LONG_TIMEOUT));
+    }
+
+    private Optional<StepResult> awaitStandbys() {
+        return cluster.orElseThrow()
+                .primary()
+                .map(stored -> stored.record().primaryState())
+                .filter(state -> state.guaranteed().equals(state.desired()))
+                .flatMap(state -> PolledStep.succeeded("The cluster accepts writes."));
+    }
+
+    private PolledStep onNode(OperationStep step, String detail, Duration timeout, Function<Node, Optional<StepResult>> call) {
+        Optional<Node> node = cluster.stream()
+                .flatMap(snapshot -> snapshot.nodes().stream())
+                .filter(member -> member.id().equals(parameters.node()))
+                .findFirst();
+        return PolledStep.of(graph, step, calls, detail, timeout, () -> node.isPresent()
+                ? call.apply(node.get())
+                : PolledStep.failed("Node " + parameters.node() + " was removed during the restore."));
+    }
+
+    private RestoreCutover cutover() {
+        return new RestoreCutover(clients, graph.operation().id(), cluster.orElseThrow(), parameters);
+    }
+
+    private static Optional<OperationStep> undo(String kind) {
+        return Optional.of(BackupOperations.step(kind, Optional.empty()));
+    }
+
+    private boolean hasInstallStarted() {
+        return graph.step(RestoreOperations.INSTALL).orElseThrow().attempts() > 0;
+    }
+
+    private boolean hasSucceeded(String step) {
+        return graph.step(step).orElseThrow().state() == StepState.SUCCEEDED;
+    }
+
+    private UUID recoveryJob() {
+        return jobId(graph.step(RestoreOperations.RECOVER).orElseThrow());
+    }
+
+    private UUID jobId(OperationStep step) {
+        return JobClient.jobId(graph.operation().id(), step);
+    }
+}

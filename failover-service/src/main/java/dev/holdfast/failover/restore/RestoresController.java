@@ -1,0 +1,135 @@
+package dev.holdfast.failover.restore;
+
+import dev.holdfast.api.Page;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.backup.OperationStarter;
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.failover.maintenance.api.OperationView;
+import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.RecoveryPlanner;
+import dev.holdfast.model.backup.UnrecoverableTargetException;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.web.WriteRequest;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+/** Starts and lists restores. */
+@RestController
+@RequestMapping(path = RestoresController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
+@Tag(name = "Restores")
+class RestoresController {
+
+    static final String PATH = "/api/v1/restores";
+
+    private static final ProblemType NOT_RECOVERABLE =
+            ProblemType.of(409, "target-not-recoverable", "The repository lacks what the target needs");
+
+    private final ClusterStateStore store;
+    private final JobClient jobs;
+    private final OperationStarter operations;
+
+    RestoresController(ClusterStateStore store, JobClient jobs, OperationStarter operations) {
+        this.store = store;
+        this.jobs = jobs;
+        this.operations = operations;
+    }
+
+    @PostMapping
+    @Operation(operationId = "startRestore", summary = "Restore a cluster", description = """
+            Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data \
+            keeps serving until recovery has reached the target, and requires `confirm` except in a dry run. Requires \
+            the `admin` scope.""")
+    @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = RestoreView.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured,"
+                    + " no-primary or operation-in-progress",
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
+    ResponseEntity<?> restore(@Valid @RequestBody RestoreRequest body, WriteRequest write) {
+        RestoreRequest request = write.dryRun()
+                ? new RestoreRequest(body.cluster(), body.source(), body.target(), body.node(), Optional.of(body.cluster()))
+                : body;
+        Supplier<RestoreView.RestorePlan> plan = OperationStarter.checkInAdvance(() -> plan(request));
+        return operations.start(
+                write,
+                body,
+                view -> RestoreOperations.define(view, request),
+                PATH + "/",
+                operation -> new RestoreView(operation, Optional.of(plan.get()), Optional.empty()));
+    }
+
+    private RestoreView.RestorePlan plan(RestoreRequest request) {
+        record Input(Node node, BackupLocation location, boolean sourceIsRunning, Instant now) {}
+        Input input = store.read(view -> {
+            RestoreOperations.define(view, request);
+            ClusterSnapshot cluster = FailoverCommands.requirePostgresCluster(view, request.cluster());
+            return new Input(
+                    RestoreOperations.selectNode(cluster, request.node()),
+                    RestoreOperations.sourceLocation(view, cluster, request.sourceCluster()),
+                    view.clusterSnapshot(request.sourceCluster())
+                            .flatMap(source -> BackupOperations.primaryNode(source)
+                                    .filter(primary -> BackupOperations.isHealthy(source, primary)))
+                            .isPresent(),
+                    view.now());
+        });
+        request.target().time().filter(input.now()::isBefore).ifPresent(time -> {
+            throw ProblemException.ofField(
+                    NOT_RECOVERABLE, "target.time", "must be in the past (got " + time + ", now " + input.now() + ")");
+        });
+        try {
+            RecoveryPlanner planner = new RecoveryPlanner(jobs.catalog(List.of(input.node()), input.location()));
+            return RestoreView.RestorePlan.of(input.location(), planner.plan(request.target(), input.sourceIsRunning()));
+        } catch (UnrecoverableTargetException e) {
+            throw ProblemException.ofField(NOT_RECOVERABLE, "target", String.valueOf(e.getMessage()));
+        }
+    }
+
+    @GetMapping
+    @Operation(operationId = "listRestores", summary = "List restores", description = "Returns the most recently changed first.")
+    Page<OperationView> restores(
+            @RequestParam Optional<ClusterId> cluster,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
+        return OperationView.page(
+                after, limit, before -> store.read(view -> view.operationsOfType(BackupOperations.RESTORE, cluster, before, limit + 1)));
+    }
+
+    @GetMapping("/{id}")
+    @Operation(operationId = "getRestore", summary = "Get a restore", description = """
+            Includes the progress of recovery. Cancel a restore like any other operation.""")
+    RestoreView restore(@PathVariable OperationId id) {
+        var operation = store.read(view -> view.operation(id))
+                .filter(found -> found.type().equals(BackupOperations.RESTORE))
+                .orElseThrow(() -> new ProblemException(ProblemCode.OPERATION_NOT_FOUND, "Restore " + id + " does not exist."));
+        List<Node> nodes = store.read(view -> view.nodesOf(operation.subject().cluster().orElseThrow())).stream()
+                .filter(node -> node.id().value().equals(operation.parameters().get("node")))
+                .toList();
+        return new RestoreView(OperationView.of(operation), Optional.empty(), jobs.progress(operation, nodes));
+    }
+}

@@ -1,0 +1,31 @@
+package dev.holdfast.agent.backup;
+
+import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+/** Configures WAL archiving and backup jobs. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(BackupToolSettings.class)
+class BackupConfiguration {
+
+    private static final Duration RESPONSE_WAIT = Duration.ofSeconds(1);
+
+    @Bean
+    Repositories repositories(PostgresEngine engine, BackupToolSettings settings, InstantSource clock) {
+        return new Repositories(engine.localServer(), engine.binaries(), settings.pgbackrest(), clock);
+    }
+
+    @Bean
+    WalArchive walArchive(PostgresEngine engine, Repositories repositories) {
+        return new WalArchive(engine.localServer(), repositories);
+    }
+
+    @Bean
+    BackupJobs backupJobs(PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
+        return new BackupJobs(new BackupTasks(engine, repositories, archive, clock), RESPONSE_WAIT);
+    }
+}

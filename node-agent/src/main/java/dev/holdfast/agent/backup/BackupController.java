@@ -1,0 +1,103 @@
+package dev.holdfast.agent.backup;
+
+import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.api.backup.ArchiveStatus;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobRequest;
+import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.backup.BackupCatalog;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+/** Implements {@link BackupAgentApi}. */
+@RestController
+@RequestMapping(path = "/api/v1/agent", produces = MediaType.APPLICATION_JSON_VALUE)
+@Tag(name = "Agent", description = "Agent of a PostgreSQL node, called by failover-service")
+class BackupController {
+
+    private final EngineSettings settings;
+    private final Repositories repositories;
+    private final WalArchive archive;
+    private final BackupJobs jobs;
+
+    BackupController(PostgresEngine engine, Repositories repositories, WalArchive archive, BackupJobs jobs) {
+        this.settings = engine.localServer().settings();
+        this.repositories = repositories;
+        this.archive = archive;
+        this.jobs = jobs;
+    }
+
+    @PutMapping("/archive")
+    @Operation(
+            summary = "Configure WAL archiving",
+            description = "If the repository is unusable, the node keeps its previous one and reports an error.")
+    ArchiveStatus configureArchive(@Valid @RequestBody BackupLocation location) throws InterruptedException {
+        try {
+            archive.configure(location);
+            return archive.status();
+        } catch (IOException | PostgresException e) {
+            return new ArchiveStatus(false, 0, Optional.of(JobRunner.describe(e)));
+        }
+    }
+
+    @DeleteMapping("/archive")
+    @Operation(summary = "Remove the repository settings", description = "Has no effect while the server uses them.")
+    ArchiveStatus removeArchive() {
+        try {
+            return archive.remove();
+        } catch (IOException | PostgresException e) {
+            return new ArchiveStatus(false, 0, Optional.of(JobRunner.describe(e)));
+        }
+    }
+
+    @PostMapping("/catalog")
+    @Operation(summary = "List a repository", description = "Returns its backups, WAL ranges and timelines.")
+    BackupCatalog catalog(@Valid @RequestBody BackupLocation location) throws InterruptedException {
+        try {
+            return repositories.open(location).list();
+        } catch (IOException | PostgresException e) {
+            throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, JobRunner.describe(e));
+        }
+    }
+
+    @PutMapping("/jobs/{id}")
+    @Operation(summary = "Run a job", description = "Starts it once. Repeat the request to poll for its status.")
+    JobStatus runJob(@PathVariable UUID id, @Valid @RequestBody JobRequest request) throws InterruptedException {
+        if (!request.node().equals(settings.node())) {
+            throw new ProblemException(
+                    ProblemCode.WRONG_NODE,
+                    "The job is for node " + request.node() + ". This is the agent of node " + settings.node() + ".");
+        }
+        return jobs.run(id, request);
+    }
+
+    @DeleteMapping("/jobs/{id}")
+    @Operation(summary = "Cancel a job", description = "Also discards its staged data. Repeat the request to poll.")
+    JobStatus cancelJob(@PathVariable UUID id) throws InterruptedException {
+        return jobs.cancel(id);
+    }
+
+    @GetMapping("/jobs")
+    @Operation(summary = "List running jobs", description = "Returns their phase and progress.")
+    List<JobStatus> runningJobs() {
+        return jobs.running();
+    }
+}

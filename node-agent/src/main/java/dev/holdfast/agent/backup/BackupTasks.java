@@ -1,0 +1,322 @@
+package dev.holdfast.agent.backup;
+
+import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.clone.StagedRestore;
+import dev.holdfast.agent.postgres.engine.ConsistencyCheckExecutor;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.postgres.process.IsolatedServer;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.backup.JobRequest;
+import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RecoveryPlan;
+import dev.holdfast.model.backup.RecoveryPlanner;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RetentionPlan;
+import dev.holdfast.model.backup.UnrecoverableTargetException;
+import dev.holdfast.model.backup.VerificationReport;
+import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.postgres.Lsn;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.data.repository.Repository;
+/** Performs the actions of jobs. Each can be repeated after a crash, and an interrupt cancels it. */
+final class BackupTasks implements JobRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(BackupTasks.class);
+    private static final String LIBRARIES = "shared_preload_libraries";
+
+    /** Longer than after a failover, because the scratch instance has a cold cache and blocks nobody. */
+    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(10);
+
+    private final LocalServer local;
+    private final PostgresBinaries binaries;
+    private final StagedRestore staged;
+    private final Repositories repositories;
+    private final WalArchive archive;
+    private final InstantSource clock;
+
+    BackupTasks(PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
+        this.local = engine.localServer();
+        this.binaries = engine.binaries();
+        this.staged = engine.stagedRestore();
+        this.repositories = repositories;
+        this.archive = archive;
+        this.clock = clock;
+    }
+
+    @Override
+    public JobStatus run(UUID id, JobRequest request, Progress progress)
+            throws IOException, PostgresException, InterruptedException {
+        BackupLocation location = request.location();
+        Repository repository = repositories.open(location);
+        if (request.action() instanceof JobAction.VerifyBackup verify) {
+            return verify(id, location, repository, verify, progress);
+        }
+        String result = switch (request.action()) {
+            case JobAction.TakeBackup backup -> backUp(id, location, repository, backup, progress);
+            case JobAction.ApplyRetention _ -> applyRetention(repository, location.settings());
+            case JobAction.ReleaseSnapshot(var name) -> releaseSnapshot(repository, name);
+            case JobAction.ArchiveWal _ -> "Archived WAL up to segment " + archiveCurrentSegment(location) + ".";
+            case JobAction.StageRestore restore -> stage(id, location, repository, restore, progress);
+            case JobAction.VerifyBackup _ -> throw new IllegalStateException("handled above");
+        };
+        return JobStatus.of(id, JobStatus.State.SUCCEEDED, result);
+    }
+
+    @Override
+    public void discard(UUID id) throws PostgresException, InterruptedException {
+        if (staged.isStaged(id)) {
+            server(staged.directory()).discard();
+        }
+    }
+
+    @Override
+    public void cleanUp() throws PostgresException, InterruptedException {
+        scratchServer().discard();
+        if (!staged.isComplete()) {
+            server(staged.directory()).discard();
+        }
+    }
+
+    private String archiveCurrentSegment(BackupLocation location)
+            throws IOException, PostgresException, InterruptedException {
+        archive.configure(location);
+        return archive.archiveCurrentSegment();
+    }
+
+    private String backUp(
+            UUID id, BackupLocation location, Repository repository, JobAction.TakeBackup request, Progress progress)
+            throws IOException, PostgresException, InterruptedException {
+        BackupCatalog catalog = repository.list();
+        if (takenBy(id, catalog).isEmpty()) {
+            if (request.snapshot().flatMap(catalog::snapshot).isPresent()) {
+                throw new PostgresException("The snapshot " + request.snapshot().get() + " already exists");
+            }
+            progress.report("Checking WAL archiving");
+            archiveCurrentSegment(location);
+            Map<String, String> annotations = new HashMap<>(Map.of(Repository.JOB, id.toString()));
+            request.snapshot().ifPresent(name -> annotations.put(Repository.SNAPSHOT, name));
+            repository.backUp(effectiveType(request.type(), catalog), annotations, progress);
+            catalog = repository.list();
+        }
+        Backup backup = takenBy(id, catalog)
+                .orElseThrow(() -> new PostgresException("The backup finished, but the repository does not list it"));
+        plan(catalog, RecoveryTarget.LATEST.withBackup(Optional.of(backup.label())).withTimeline(Optional.of(backup.timeline())));
+        return "Took %s backup %s: %d MB of data, %d MB in the repository."
+                .formatted(
+                        backup.type().name().toLowerCase(Locale.ROOT),
+                        backup.label(),
+                        backup.databaseBytes() >> 20,
+                        backup.repositoryBytes() >> 20);
+    }
+
+    /** Earlier backups may hold files of the data that a restore has replaced, so the next backup is a full one. */
+    private static BackupType effectiveType(BackupType requested, BackupCatalog catalog) {
+        int baseTimeline = catalog.backups().stream()
+                .filter(backup -> backup.type() == BackupType.FULL)
+                .mapToInt(Backup::timeline)
+                .max()
+                .orElse(0);
+        return catalog.histories().stream()
+                        .anyMatch(history -> history.id() > baseTimeline && history.restoredAt().isPresent())
+                ? BackupType.FULL
+                : requested;
+    }
+
+    private static Optional<Backup> takenBy(UUID job, BackupCatalog catalog) {
+        return catalog.backups().stream()
+                .filter(backup -> backup.job().equals(Optional.of(job.toString())))
+                .findFirst();
+    }
+
+    private static String applyRetention(Repository repository, BackupSettings settings)
+            throws IOException, PostgresException, InterruptedException {
+        BackupCatalog catalog = repository.list();
+        if (catalog.backups().isEmpty()) {
+            return "The repository has no backup.";
+        }
+        RetentionPlan plan = RetentionPlan.of(catalog.backups(), settings);
+        repository.expire(catalog, plan);
+        List<String> labels = plan.expired().reversed().stream().map(Backup::label).toList();
+        return (labels.isEmpty() ? "No backup has expired" : "Deleted " + String.join(", ", labels))
+                + "; all WAL after backup " + plan.continuousFrom().label() + " is kept.";
+    }
+
+    private static String releaseSnapshot(Repository repository, String name)
+            throws IOException, PostgresException, InterruptedException {
+        Optional<Backup> backup = repository.list().snapshot(name);
+        if (backup.isPresent()) {
+            repository.annotate(backup.get(), Repository.SNAPSHOT, "");
+        }
+        return "Snapshot " + name + " is no longer exempt from retention.";
+    }
+
+    private String stage(
+            UUID id, BackupLocation source, Repository repository, JobAction.StageRestore request, Progress progress)
+            throws IOException, PostgresException, InterruptedException {
+        if (staged.isStaged(id) || staged.isInstalled(id)) {
+            return "The data is already restored to " + request.target().describe() + ".";
+        }
+        Optional<BackupLocation> otherArchive = request.archive().filter(location -> !location.isSameAs(source));
+        if (otherArchive.isPresent() && repositories.open(otherArchive.get()).list().systemIdentifier().isPresent()) {
+            throw new PostgresException("The " + otherArchive.get() + " is in use for the data that would be replaced."
+                    + " Remove postgresql.backup, restore, and then declare it with a new location");
+        }
+        BackupCatalog catalog = repository.list();
+        RecoveryPlan plan = plan(catalog, request.target());
+        // With an empty archive_command, the new timeline's files stay marked for archiving.
+        Map<String, String> parameters = Map.of("archive_mode", "on", LIBRARIES, preloadLibraries(request.parameters()));
+        int reserved = Math.max(request.reservedTimeline(), catalog.timelineIds().last());
+        IsolatedServer server = server(staged.directory());
+        try (server) {
+            Recovery recovery = new Recovery(local, binaries, repository, server, progress);
+            Lsn end = recovery.run(plan, request.target(), reserved, parameters);
+            recovery.restoreAutoConfiguration();
+            staged.markStaged(id);
+            return "Restored backup %s and replayed WAL to %s (LSN %s), continuing on timeline %d."
+                    .formatted(plan.backup().label(), request.target().describe(), end, reserved + 1);
+        } finally {
+            if (!staged.isStaged(id)) {
+                discardUninterruptibly(server);
+            }
+        }
+    }
+
+    private JobStatus verify(
+            UUID id, BackupLocation location, Repository repository, JobAction.VerifyBackup request, Progress progress)
+            throws PostgresException, InterruptedException {
+        Instant startedAt = clock.instant();
+        List<String> checks = new ArrayList<>();
+        Set<String> problems = new LinkedHashSet<>();
+        Optional<RecoveryPlan> plan = Optional.empty();
+        Optional<Lsn> reached = Optional.empty();
+        Optional<Duration> restoreDuration = Optional.empty();
+        IsolatedServer server = scratchServer();
+        try (server) {
+            BackupCatalog catalog = repository.list();
+            if (!catalog.backups().isEmpty()) {
+                Backup from = RetentionPlan.of(catalog.backups(), location.settings()).continuousFrom();
+                problems.addAll(new RecoveryPlanner(catalog).findMissingWal(from));
+                if (problems.isEmpty()) {
+                    checks.add("The WAL is continuous from backup " + from.label() + ".");
+                }
+            }
+            plan = Optional.of(plan(catalog, request.target()));
+            Map<String, String> parameters =
+                    Map.of("archive_mode", "off", "fsync", "off", LIBRARIES, preloadLibraries(request.parameters()));
+            reached = Optional.of(
+                    new Recovery(local, binaries, repository, server, progress).run(plan.get(), request.target(), 0, parameters));
+            checks.add("All file checksums match, and recovery reached " + request.target().describe() + ".");
+            PostgresClient client = server.open();
+            restoreDuration = Optional.of(Duration.between(startedAt, clock.instant()));
+            List<String> corruption = new ArrayList<>(new IntegrityCheck(client).run(checks, progress));
+            corruption.addAll(runQueries(client, request.checks(), checks));
+            problems.addAll(corruption);
+            // A gap before this backup must not keep retention from ever moving past that gap.
+            if (corruption.isEmpty()) {
+                repository.annotate(plan.get().backup(), Repository.VERIFIED, startedAt.toString());
+            }
+        } catch (IOException | SQLException | PostgresException e) {
+            log.debug("Verification {} failed", id, e);
+            String message = JobRunner.describe(e);
+            problems.removeIf(message::startsWith);
+            problems.add(message);
+        } finally {
+            discardUninterruptibly(server);
+        }
+        VerificationReport report = new VerificationReport(
+                startedAt,
+                plan.map(used -> used.backup().label()),
+                restoreDuration,
+                Duration.between(startedAt, clock.instant()),
+                reached,
+                plan.map(RecoveryPlan::archivedUntil),
+                checks,
+                List.copyOf(problems));
+        return new JobStatus(
+                id,
+                problems.isEmpty() ? JobStatus.State.SUCCEEDED : JobStatus.State.FAILED,
+                problems.isEmpty()
+                        ? "Verified backup %s in %d s. %s"
+                                .formatted(report.backup().orElseThrow(), report.duration().toSeconds(), String.join(" ", checks))
+                        : String.join(" ", problems),
+                Optional.empty(),
+                Optional.of(report));
+    }
+
+    /** There is no second server to compare with, so a query fails by raising an error or by returning false. */
+    private static List<String> runQueries(PostgresClient client, List<ConsistencyCheck> queries, List<String> checks) {
+        List<String> problems = new ArrayList<>();
+        for (ConsistencyCheck query : queries) {
+            try {
+                String result = ConsistencyCheckExecutor.execute(client, query, QUERY_TIMEOUT);
+                (result.equals("f") ? problems : checks).add("Query " + query.name() + " returned " + result + ".");
+            } catch (PostgresException e) {
+                problems.add("Query " + query.name() + " failed: " + e.getMessage());
+            }
+        }
+        return problems;
+    }
+
+    private static RecoveryPlan plan(BackupCatalog catalog, RecoveryTarget target) throws PostgresException {
+        try {
+            return new RecoveryPlanner(catalog).plan(target, false);
+        } catch (UnrecoverableTargetException e) {
+            throw new PostgresException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Extensions may need their libraries to replay WAL and to read their tables. */
+    private String preloadLibraries(Map<String, String> declared) throws PostgresException {
+        String libraries = declared.getOrDefault(LIBRARIES, local.settings().parameters().get(LIBRARIES));
+        if (libraries != null) {
+            return libraries;
+        }
+        return local.isReady() ? local.queryValue("SHOW " + LIBRARIES).orElse("") : "";
+    }
+
+    private IsolatedServer scratchServer() {
+        Path data = local.settings().data();
+        return server(data.resolveSibling(data.getFileName() + ".scratch"));
+    }
+
+    private IsolatedServer server(Path directory) {
+        return new IsolatedServer(directory, local.settings(), binaries, local.poller());
+    }
+
+    private static void discardUninterruptibly(IsolatedServer server) throws PostgresException, InterruptedException {
+        boolean interrupted = Thread.interrupted();
+        try {
+            server.discard();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

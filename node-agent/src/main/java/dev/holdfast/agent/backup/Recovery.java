@@ -1,0 +1,242 @@
+package dev.holdfast.agent.backup;
+
+import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.WalFiles;
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.postgres.ControlFile;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
+import dev.holdfast.agent.postgres.clone.StagedRestore;
+import dev.holdfast.agent.postgres.config.DataDirectory;
+import dev.holdfast.agent.postgres.config.SettingOverrides;
+import dev.holdfast.agent.postgres.process.IsolatedServer;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.model.backup.RecoveryPlan;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.postgres.Lsn;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.data.repository.Repository;
+/**
+ * Restores a backup into an {@link IsolatedServer} and replays WAL to a target. It succeeds only if the target was
+ * reached, and leaves the copy promoted and cleanly stopped.
+ */
+final class Recovery {
+
+    /** The node's own server shares the disk, and must not run out of space. */
+    private static final long RESERVED_BYTES = 256L << 20;
+
+    /** PostgreSQL 18.6 rejects the suffix Z at startup, although {@code ALTER SYSTEM} accepts it. */
+    private static final DateTimeFormatter TARGET_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /**
+     * Serves exactly the planned files. PostgreSQL would otherwise continue on an ancestor timeline, and would treat a
+     * failure as the end of the archive unless the exit code is above 125.
+     */
+    private static final String FETCH_SCRIPT = """
+            work=${0%/*}
+            grep -qxF "$1" "$work/planned" || exit 1
+            case $1 in *.history) ;; *) echo "$1" >"$work/current" ;; esac
+            sh "$work/restore" "$1" "$2" >"$work/output" 2>&1 && exit
+            echo "Cannot fetch $1 from the archive: $(cat "$work/output")" >"$work/error"
+            exit 127
+            """;
+
+    private final LocalServer local;
+    private final PostgresBinaries binaries;
+    private final Repository repository;
+    private final IsolatedServer server;
+    private final Progress progress;
+
+    Recovery(
+            LocalServer local,
+            PostgresBinaries binaries,
+            Repository repository,
+            IsolatedServer server,
+            Progress progress) {
+        this.local = local;
+        this.binaries = binaries;
+        this.repository = repository;
+        this.server = server;
+        this.progress = progress;
+    }
+
+    /**
+     * Runs the recovery, and returns the LSN at which it ended.
+     *
+     * @param reservedTimeline the copy continues on the next timeline after this one
+     * @param parameters server parameters in addition to the recovery settings
+     */
+    Lsn run(RecoveryPlan plan, RecoveryTarget target, int reservedTimeline, Map<String, String> parameters)
+            throws IOException, PostgresException, InterruptedException {
+        server.discard();
+        long size = plan.backup().databaseBytes();
+        new DataDirectorySwap(local.settings().data()).requireSpace(size + size / 10 + RESERVED_BYTES);
+        requireNoTablespaces(local.settings().data());
+        binaries.createDirectory(server.directory());
+        binaries.createDirectory(server.data());
+        repository.restore(plan.backup(), server.data(), progress);
+        StagedRestore.removeMarker(server.data());
+        requireNoTablespaces(server.data());
+        int version = new DataDirectory(server.data(), server.data()).majorVersion();
+        if (version != binaries.majorVersion()) {
+            throw new PostgresException("The backup is from PostgreSQL " + version + ", but node "
+                    + local.settings().node() + " runs version " + binaries.majorVersion());
+        }
+        Path autoConfiguration = server.data().resolve(SettingOverrides.FILE);
+        if (Files.exists(autoConfiguration)) {
+            Files.move(autoConfiguration, server.directory().resolve(SettingOverrides.FILE));
+        }
+        writeScripts(plan);
+        List<Path> placeholders = reserveTimelines(plan.timeline().id(), reservedTimeline);
+        Map<String, String> settings = new HashMap<>(parameters);
+        settings.putAll(recoverySettings(plan, target));
+        server.configure(settings);
+        Files.deleteIfExists(server.data().resolve("standby.signal"));
+        DurableFile.write(server.data().resolve("recovery.signal"), "");
+        replay(plan, target);
+        for (Path placeholder : placeholders) {
+            Files.delete(placeholder);
+        }
+        Lsn end = endOfRecovery();
+        if (target.replaysAllWal()) {
+            requireEndOfArchive(plan, end);
+        }
+        server.resetSuperuser();
+        return end;
+    }
+
+    /** Puts back the {@code ALTER SYSTEM} settings of the backup, once the isolated server is no longer needed. */
+    void restoreAutoConfiguration() throws IOException {
+        Path saved = server.directory().resolve(SettingOverrides.FILE);
+        if (Files.exists(saved)) {
+            DurableFile.rename(saved, server.data().resolve(SettingOverrides.FILE));
+        }
+    }
+
+    /** Replay creates a tablespace at its original path, and would then write to the files of the node's own server. */
+    private static void requireNoTablespaces(Path data) throws PostgresException {
+        if (new DataDirectory(data, data).hasTablespaces()) {
+            throw new PostgresException("Holdfast cannot restore or verify a database with tablespaces."
+                    + " Run pgbackrest restore with --tablespace-map on another host");
+        }
+    }
+
+    private void writeScripts(RecoveryPlan plan) throws IOException, PostgresException {
+        Stream<String> history = plan.timeline().id() == plan.backup().timeline() && plan.timeline().lineage().size() == 1
+                ? Stream.empty()
+                : Stream.of(TimelineHistory.fileName(plan.timeline().id()));
+        DurableFile.write(
+                server.directory().resolve("planned"),
+                Stream.concat(history, plan.segmentNames()).collect(Collectors.joining("\n", "", "\n")));
+        DurableFile.write(server.directory().resolve("restore"), repository.restoreScript(server.data()));
+        DurableFile.write(server.directory().resolve("fetch"), FETCH_SCRIPT);
+    }
+
+    /** PostgreSQL takes the first timeline ID that has no history file, which the cluster may not have archived yet. */
+    private List<Path> reserveTimelines(int current, int reserved) throws IOException {
+        List<Path> placeholders = new ArrayList<>();
+        for (int timeline = current + 1; timeline <= reserved; timeline++) {
+            placeholders.add(server.data().resolve("pg_wal").resolve(TimelineHistory.fileName(timeline)));
+            DurableFile.write(placeholders.getLast(), "");
+        }
+        return placeholders;
+    }
+
+    private static Map<String, String> recoverySettings(RecoveryPlan plan, RecoveryTarget target) {
+        Map<String, String> settings = new HashMap<>();
+        int timeline = plan.timeline().id();
+        settings.put("restore_command", "sh ../fetch %f %p");
+        settings.put("recovery_target_timeline", timeline == plan.backup().timeline() ? "current" : "" + timeline);
+        settings.put("recovery_target_action", "promote");
+        target.time().ifPresent(time -> settings.put("recovery_target_time", TARGET_TIME.format(time)));
+        target.lsn().ifPresent(lsn -> settings.put("recovery_target_lsn", lsn.toString()));
+        target.restorePoint().ifPresent(name -> settings.put("recovery_target_name", name));
+        target.snapshot().ifPresent(_ -> settings.put("recovery_target", "immediate"));
+        return settings;
+    }
+
+    private void replay(RecoveryPlan plan, RecoveryTarget target)
+            throws IOException, PostgresException, InterruptedException {
+        progress.report("Replaying WAL", Optional.of(0));
+        try {
+            server.start(() -> monitor(plan));
+        } catch (PostgresException e) {
+            Path fetchError = server.directory().resolve("error");
+            String cause = Files.exists(fetchError)
+                    ? new String(Files.readAllBytes(fetchError), StandardCharsets.UTF_8).replaceAll("\\s+", " ")
+                    : explain(plan, String.valueOf(e.getMessage()));
+            throw new PostgresException("Recovery did not reach " + target.describe() + ". " + cause.strip(), e);
+        }
+        progress.report("Writing a checkpoint");
+        server.stop();
+    }
+
+    private static String explain(RecoveryPlan plan, String log) {
+        if (!log.contains("recovery ended before configured recovery target")) {
+            return log;
+        }
+        return plan.missingSegment()
+                        .map(name -> "WAL segment " + name + " is missing from the archive. ")
+                        .orElse("The archive ends before the target, or has no commit after it; choose an earlier"
+                                + " target, or omit it to restore everything. ")
+                + "Server log: " + log;
+    }
+
+    private boolean monitor(RecoveryPlan plan) throws PostgresException {
+        try {
+            if (Files.getFileStore(server.directory()).getUsableSpace() < RESERVED_BYTES) {
+                throw new PostgresException("The disk of " + server.directory() + " is almost full.");
+            }
+            Path current = server.directory().resolve("current");
+            String name = Files.exists(current) ? Files.readString(current).strip() : "";
+            if (!name.isEmpty()) {
+                long done = WalFiles.segmentNumber(name, plan.segmentSize()) - plan.firstSegment();
+                progress.report(
+                        "Replaying WAL", Optional.of((int) (100 * done / (plan.lastSegment() - plan.firstSegment() + 1))));
+            }
+            return false;
+        } catch (IOException e) {
+            throw new PostgresException("Cannot monitor " + server.directory() + ": " + e, e);
+        }
+    }
+
+    private Lsn endOfRecovery() throws PostgresException {
+        return new WalDirectory(server.data())
+                .forkLsn(ControlFile.read(server.data()).timeline())
+                .orElseThrow(() -> new PostgresException("The recovered database has no timeline history"));
+    }
+
+    /** Without a target, PostgreSQL treats a damaged record as the end of the WAL, and promotes without an error. */
+    private void requireEndOfArchive(RecoveryPlan plan, Lsn end)
+            throws IOException, PostgresException, InterruptedException {
+        // The last record may continue in a segment that was never archived, so the end can be anywhere in the last one.
+        long reached = Math.min(end.value() / plan.segmentSize(), plan.lastSegment());
+        if (reached < plan.lastSegment()) {
+            throw new PostgresException("Recovery stopped at LSN %s in WAL segment %s, which is damaged. The archive extends to LSN %s."
+                    .formatted(end, plan.segmentName(reached), plan.endLsn()));
+        }
+        if (end.isBefore(plan.endLsn())) {
+            String name = plan.segmentName(reached);
+            Path fetched = server.directory().resolve("last-segment");
+            binaries.runIn(server.data(), List.of("sh", "../restore", name, fetched.toString()), local.timeouts().copy());
+            repository.verifySegment(name, fetched);
+        }
+    }
+}

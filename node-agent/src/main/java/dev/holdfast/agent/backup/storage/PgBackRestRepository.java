@@ -1,0 +1,417 @@
+package dev.holdfast.agent.backup.storage;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.agent.process.Shell;
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupRepository;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RetentionPlan;
+import dev.holdfast.model.backup.S3Bucket;
+import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.postgres.Digest;
+import dev.holdfast.model.postgres.Lsn;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+/**
+ * A pgBackRest repository whose stanza is named after the cluster. All options are passed in the environment, so no
+ * configuration file of the host applies, and other users cannot read the secrets. See https://pgbackrest.org/command.html.
+ */
+final class PgBackRestRepository implements Repository {
+
+    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{16}/([0-9A-F]{24})-[0-9a-f]{40}(\\.\\w+)?");
+    private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
+    private static final Pattern PERCENT = Pattern.compile(", (\\d+)\\.\\d+%\\)");
+    private static final Pattern LOG_PREFIX = Pattern.compile("^(P\\d+ +)?(ERROR|WARN|INFO|DETAIL): ");
+
+    /** The status codes of {@code info} for a stanza that works, does not exist, or has no backup. */
+    private static final Set<Integer> READABLE = Set.of(0, 1, 2, 3);
+
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(25);
+
+    /** The timeout of the job applies instead. */
+    private static final Duration UNLIMITED = Duration.ofDays(365);
+
+    private static final int MAX_ERROR_LENGTH = 1500;
+    private static final int MAX_DEFAULT_PROCESSES = 4;
+
+    private final String executable;
+    private final BackupLocation location;
+    private final EngineSettings settings;
+    private final PostgresBinaries binaries;
+    private final HistoryCache histories;
+
+    PgBackRestRepository(
+            String executable,
+            BackupLocation location,
+            EngineSettings settings,
+            PostgresBinaries binaries,
+            HistoryCache histories) {
+        this.executable = executable;
+        this.location = location;
+        this.settings = settings;
+        this.binaries = binaries;
+        this.histories = histories;
+    }
+
+    @Override
+    public BackupCatalog list() throws IOException, PostgresException, InterruptedException {
+        JsonNode stanza = info();
+        if (stanza.path("db").isEmpty()) {
+            return BackupCatalog.EMPTY;
+        }
+        JsonNode database = currentDatabase(stanza);
+        List<JsonNode> backups = stanza.path("backup")
+                .valueStream()
+                .filter(backup -> backup.at("/database/id").equals(database.path("id")))
+                .toList();
+        String archive = archivePath(database);
+        NavigableMap<String, Instant> segments = new TreeMap<>();
+        List<Timeline> timelines = new ArrayList<>();
+        for (var file : queryJson("repo-ls", "--recurse", archive).properties()) {
+            Instant time = Instant.ofEpochSecond(file.getValue().path("time").asLong(0));
+            Matcher segment = SEGMENT.matcher(file.getKey());
+            if (segment.matches()) {
+                segments.put(segment.group(1), time);
+            } else if (HISTORY.matcher(file.getKey()).matches()) {
+                String path = archive + "/" + file.getKey();
+                timelines.add(histories.get(
+                        location + " " + path + " " + file.getValue(),
+                        () -> WalFiles.timeline(file.getKey(), query("repo-get", path))));
+            }
+        }
+        long segmentSize = segmentSize(backups);
+        return new BackupCatalog(
+                Optional.of(database.path("system-id").asString()),
+                segmentSize,
+                backups.stream().map(PgBackRestRepository::toBackup).toList(),
+                WalFiles.ranges(segments, segmentSize),
+                timelines);
+    }
+
+    /** {@code info} exits with 0 even if it cannot read the repository. */
+    private JsonNode info() throws IOException, PostgresException, InterruptedException {
+        JsonNode stanza = queryJson("info").path(0);
+        JsonNode status = stanza.at("/repo/0/status");
+        if (!READABLE.contains(status.path("code").asInt(0))) {
+            throw failure("info", status.path("message").asString(""));
+        }
+        return stanza;
+    }
+
+    private static JsonNode currentDatabase(JsonNode stanza) {
+        return stanza.path("db")
+                .valueStream()
+                .max(Comparator.comparing(database -> database.path("id").asInt()))
+                .orElseThrow();
+    }
+
+    private String archivePath(JsonNode database) {
+        return "archive/%s/%s-%s"
+                .formatted(location.cluster(), database.path("version").asString(), database.path("id").asString());
+    }
+
+    /** The repository does not state the size, but only one size maps each backup's first LSN to its first segment. */
+    private static long segmentSize(List<JsonNode> backups) {
+        return LongStream.concat(
+                        LongStream.of(BackupCatalog.DEFAULT_SEGMENT_SIZE),
+                        LongStream.iterate(1L << 20, size -> size <= 1L << 30, size -> size * 2))
+                .filter(size -> backups.stream()
+                        .allMatch(backup -> WalFiles.segmentNumber(backup.at("/archive/start").asString(), size)
+                                == Lsn.parse(backup.at("/lsn/start").asString()).value() / size))
+                .findFirst()
+                .orElse(BackupCatalog.DEFAULT_SEGMENT_SIZE);
+    }
+
+    private static Backup toBackup(JsonNode backup) {
+        Function<String, Optional<String>> annotation = name -> backup.path("annotation").optional(name).map(JsonNode::asString);
+        return new Backup(
+                backup.path("label").asString(),
+                switch (backup.path("type").asString()) {
+                    case "full" -> BackupType.FULL;
+                    case "diff" -> BackupType.DIFFERENTIAL;
+                    default -> BackupType.INCREMENTAL;
+                },
+                Instant.ofEpochSecond(backup.at("/timestamp/start").asLong()),
+                Instant.ofEpochSecond(backup.at("/timestamp/stop").asLong()),
+                Math.toIntExact(WalDirectory.timelineOf(backup.at("/archive/start").asString())),
+                Lsn.parse(backup.at("/lsn/start").asString()),
+                Lsn.parse(backup.at("/lsn/stop").asString()),
+                backup.at("/info/size").asLong(),
+                backup.at("/info/repository/delta").asLong(),
+                Stream.concat(backup.path("reference").valueStream(), Stream.of(backup.path("prior")))
+                        .filter(JsonNode::isString)
+                        .map(JsonNode::asString)
+                        .distinct()
+                        .toList(),
+                annotation.apply(SNAPSHOT),
+                annotation.apply(VERIFIED).map(Instant::parse),
+                annotation.apply(JOB));
+    }
+
+    @Override
+    public void initialize() throws IOException, PostgresException, InterruptedException {
+        query("stanza-create");
+    }
+
+    @Override
+    public String archiveScript() throws IOException {
+        // With a relative path, pgBackRest insists on the configured spelling of the working directory.
+        return exports(settings.data()) + "case $1 in /*) ;; *) set -- \"$PWD/$1\" ;; esac\n"
+                + Shell.quote(executable) + " --no-config archive-push \"$1\"\n";
+    }
+
+    @Override
+    public String restoreScript(Path data) throws IOException {
+        return exports(data) + "case $2 in /*) ;; *) set -- \"$1\" \"$PWD/$2\" ;; esac\n"
+                + Shell.quote(executable) + " --no-config archive-get \"$1\" \"$2\"\n";
+    }
+
+    private String exports(Path data) throws IOException {
+        return options(data).entrySet().stream()
+                .map(option -> "export " + option.getKey() + "=" + Shell.quote(option.getValue()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public void backUp(BackupType type, Map<String, String> annotations, Progress progress)
+            throws IOException, PostgresException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(
+                "backup",
+                switch (type) {
+                    case FULL -> "--type=full";
+                    case DIFFERENTIAL -> "--type=diff";
+                    case INCREMENTAL -> "--type=incr";
+                },
+                "--start-fast",
+                "--repo1-bundle",
+                "--no-expire-auto",
+                "--no-resume",
+                "--archive-timeout=600"));
+        annotations.forEach((name, value) -> arguments.add("--annotation=" + name + "=" + value));
+        // The primary's clients take precedence.
+        transfer(List.of("nice"), arguments, "Copying files to the repository", progress);
+    }
+
+    @Override
+    public void restore(Backup backup, Path target, Progress progress)
+            throws IOException, PostgresException, InterruptedException {
+        List<String> arguments = List.of(
+                "restore",
+                "--set=" + backup.label(),
+                "--pg1-path=" + target,
+                "--type=none",
+                // Otherwise tablespaces are restored to their original locations.
+                "--tablespace-map-all=" + target.resolveSibling("tablespaces"));
+        try {
+            transfer(List.of(), arguments, "Copying files from backup " + backup.label(), progress);
+        } catch (PostgresException e) {
+            progress.report("Looking for damaged files");
+            List<String> damaged = findDamagedFiles(backup);
+            throw damaged.isEmpty()
+                    ? e
+                    : new PostgresException("Backup " + backup.label() + " is damaged: " + String.join("; ", damaged), e);
+        }
+    }
+
+    /** A restore that cannot decompress a file does not name it. {@code verify} does, but exits with 0. */
+    private List<String> findDamagedFiles(Backup backup) throws IOException, PostgresException, InterruptedException {
+        Pattern finding = Pattern.compile("(invalid checksum|invalid size|file missing|invalid result) '?.*");
+        List<String> damaged = new ArrayList<>();
+        run(List.of("nice"), List.of("verify", "--log-level-console=detail"), UNLIMITED, line -> {
+            Matcher matcher = finding.matcher(line);
+            boolean isRelevant = Stream.concat(Stream.of(backup.label()), backup.dependsOn().stream())
+                    .anyMatch(label -> line.contains(label + "/"));
+            if (isRelevant && matcher.find() && damaged.size() < 5) {
+                damaged.add(matcher.group());
+            }
+        });
+        return damaged;
+    }
+
+    /** {@code archive-get} does not compare a segment with the checksum in its file name. */
+    @Override
+    public void verifySegment(String name, Path fetched) throws IOException, PostgresException, InterruptedException {
+        String expected = name + "-" + Checksums.of(fetched, "SHA-1");
+        String directory = archivePath(currentDatabase(info())) + "/" + name.substring(0, 16);
+        if (query("repo-ls", "--filter=^" + expected, directory).isBlank()) {
+            throw new PostgresException("WAL segment " + name + " is damaged: its checksum is wrong");
+        }
+    }
+
+    @Override
+    public void annotate(Backup backup, String name, String value)
+            throws IOException, PostgresException, InterruptedException {
+        query("annotate", "--set=" + backup.label(), "--annotation=" + name + "=" + value);
+    }
+
+    @Override
+    public void expire(BackupCatalog catalog, RetentionPlan plan)
+            throws IOException, PostgresException, InterruptedException {
+        String keepAll = "--repo1-retention-full=9999999";
+        for (Backup backup : plan.expired()) {
+            run(List.of(), List.of("expire", keepAll, "--set=" + backup.label()), UNLIMITED, _ -> {});
+        }
+        // With this type, backups of every type are counted.
+        long backupsWithWal = catalog.backups().stream()
+                .dropWhile(backup -> !backup.equals(plan.continuousFrom()))
+                .filter(backup -> !plan.expired().contains(backup))
+                .count();
+        List<String> arguments = List.of(
+                "expire", keepAll, "--repo1-retention-archive-type=incr", "--repo1-retention-archive=" + backupsWithWal);
+        run(List.of(), arguments, UNLIMITED, _ -> {});
+    }
+
+    private void transfer(List<String> prefix, List<String> arguments, String phase, Progress progress)
+            throws IOException, PostgresException, InterruptedException {
+        int processes = location.settings()
+                .parallelism()
+                .orElse(Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_PROCESSES));
+        List<String> all = new ArrayList<>(arguments);
+        all.addAll(List.of("--process-max=" + processes, "--log-level-console=detail"));
+        progress.report(phase, Optional.of(0));
+        run(prefix, all, UNLIMITED, line -> {
+            Matcher percent = PERCENT.matcher(line);
+            if (percent.find()) {
+                progress.report(phase, Optional.of(Integer.valueOf(percent.group(1))));
+            }
+        });
+    }
+
+    private JsonNode queryJson(String... arguments) throws IOException, PostgresException, InterruptedException {
+        String output = query(Stream.concat(Stream.of(arguments), Stream.of("--output=json")).toArray(String[]::new));
+        try {
+            return MAPPER.readTree(output);
+        } catch (JacksonException e) {
+            throw new PostgresException("pgbackrest " + arguments[0] + " printed invalid JSON: " + e.getMessage(), e);
+        }
+    }
+
+    private String query(String... arguments) throws IOException, PostgresException, InterruptedException {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        // Failed requests are retried until this timeout, which must expire first to yield the cause.
+        all.addAll(List.of("--io-timeout=5", "--log-level-console=error"));
+        StringBuilder output = new StringBuilder();
+        run(List.of(), all, QUERY_TIMEOUT, line -> output.append(line).append('\n'));
+        return output.toString();
+    }
+
+    private void run(List<String> prefix, List<String> arguments, Duration timeout, Consumer<String> output)
+            throws IOException, PostgresException, InterruptedException {
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(List.of(executable, "--no-config"));
+        command.addAll(arguments);
+        Map<String, String> environment = new HashMap<>(options(settings.data()));
+        environment.putAll(Map.of("PGHOST", "127.0.0.1", "PGPASSWORD", settings.credentials().password()));
+        List<String> error = new CopyOnWriteArrayList<>();
+        Optional<Integer> exitCode = Program.run(binaries.withUserPrefix(command), environment, timeout, line -> {
+            // An error continues on the following lines that have no prefix.
+            boolean hasPrefix = LOG_PREFIX.matcher(line).find();
+            if (error.size() < 10 && (hasPrefix ? line.contains("ERROR: ") : !error.isEmpty())) {
+                error.add(LOG_PREFIX.matcher(line).replaceFirst("").strip());
+            }
+            output.accept(line);
+        });
+        if (exitCode.isEmpty()) {
+            throw failure(arguments.getFirst(), "no result within " + timeout.toSeconds() + " s");
+        }
+        if (exitCode.get() != 0) {
+            throw failure(arguments.getFirst(), error.isEmpty() ? "exit code " + exitCode.get() : String.join(" ", error));
+        }
+    }
+
+    private PostgresException failure(String command, String output) {
+        String text = output.replaceAll("\\s+", " ").strip();
+        // Data that is decrypted with the wrong key is reported as malformed, and quoted.
+        if (text.contains("CryptoError") || (text.contains("FormatError") && text.contains(".info"))) {
+            return new PostgresException("Cannot read the " + location + ": encryptionKey is wrong, missing or set for an"
+                    + " unencrypted repository, or the repository's info files are damaged");
+        }
+        return new PostgresException("pgbackrest " + command + " failed on the " + location + ": "
+                + VisibleText.sanitize(text, MAX_ERROR_LENGTH));
+    }
+
+    private Map<String, String> options(Path data) throws IOException {
+        Map<String, String> options = new TreeMap<>();
+        BiConsumer<String, Object> set = (name, value) ->
+                options.put("PGBACKREST_" + name.toUpperCase(Locale.ROOT).replace('-', '_'), value.toString());
+        set.accept("stanza", location.cluster());
+        set.accept("pg1-path", data);
+        set.accept("pg1-port", settings.network().port());
+        set.accept("pg1-user", settings.credentials().username());
+        set.accept("lock-path", settings.backupDirectory().resolve("lock"));
+        set.accept("spool-path", settings.backupDirectory().resolve("spool"));
+        set.accept("log-level-file", "off");
+        set.accept("log-level-stderr", "off");
+        set.accept("log-timestamp", "n");
+        set.accept("compress-type", "zst");
+        set.accept("compress-level", 1);
+        BackupRepository repository = location.settings().repository();
+        repository.directory().ifPresent(path -> set.accept("repo1-path", path));
+        repository.encryptionKey().ifPresent(key -> {
+            set.accept("repo1-cipher-type", "aes-256-cbc");
+            set.accept("repo1-cipher-pass", key);
+        });
+        if (repository.s3().isPresent()) {
+            setS3Options(repository.s3().get(), set);
+        }
+        return options;
+    }
+
+    private void setS3Options(S3Bucket bucket, BiConsumer<String, Object> set) throws IOException {
+        URI endpoint = URI.create(bucket.endpoint());
+        set.accept("repo1-type", "s3");
+        set.accept("repo1-path", bucket.path());
+        set.accept("repo1-s3-endpoint", endpoint.getRawAuthority());
+        set.accept("repo1-s3-bucket", bucket.bucket());
+        set.accept("repo1-s3-region", bucket.region());
+        set.accept("repo1-s3-uri-style", bucket.pathStyle() ? "path" : "host");
+        set.accept("repo1-s3-key-type", bucket.accessKeyId().isPresent() ? "shared" : "auto");
+        bucket.accessKeyId().ifPresent(id -> set.accept("repo1-s3-key", id));
+        bucket.secretAccessKey().ifPresent(secret -> set.accept("repo1-s3-key-secret", secret));
+        if (bucket.caCertificate().isPresent()) {
+            String certificate = bucket.caCertificate().get();
+            Path file = settings.backupDirectory().resolve("ca-" + Digest.of(certificate, 8) + ".pem");
+            synchronized (histories) {
+                if (Files.notExists(file)) {
+                    DurableFile.write(file, certificate);
+                }
+            }
+            set.accept("repo1-storage-ca-file", file);
+        }
+    }
+}

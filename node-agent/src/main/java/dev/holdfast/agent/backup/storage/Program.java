@@ -1,0 +1,62 @@
+package dev.holdfast.agent.backup.storage;
+
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+/** Runs a program as the user of PostgreSQL and streams its output. If the agent dies, the broken pipe ends it. */
+final class Program {
+
+    /** pgBackRest needs a moment after SIGTERM to release its locks. */
+    private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(5);
+
+    private Program() {}
+
+    /**
+     * Runs the command to its end, and terminates it after the timeout or on an interrupt.
+     *
+     * @param output receives each line of standard output and standard error, on another thread
+     * @return the exit code, or empty after the timeout
+     */
+    static Optional<Integer> run(
+            List<String> command, Map<String, String> environment, Duration timeout, Consumer<String> output)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder = PostgresBinaries.processBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        Thread reader = Thread.ofPlatform().name("program-output").daemon().start(() -> {
+            try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+                lines.lines().forEach(output);
+            } catch (IOException | UncheckedIOException e) {
+                output.accept("ERROR: cannot read the output: " + e.getMessage());
+            }
+        });
+        try {
+            if (!process.waitFor(timeout)) {
+                return Optional.empty();
+            }
+            reader.join();
+            return Optional.of(process.exitValue());
+        } finally {
+            terminate(process);
+        }
+    }
+
+    private static void terminate(Process process) throws InterruptedException {
+        List<ProcessHandle> children = process.descendants().toList();
+        try {
+            if (process.toHandle().destroy()) {
+                process.waitFor(TERMINATION_TIMEOUT);
+            }
+        } finally {
+            process.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+}

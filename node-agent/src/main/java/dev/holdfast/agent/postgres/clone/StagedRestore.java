@@ -1,0 +1,140 @@
+package dev.holdfast.agent.postgres.clone;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.DataDirectory;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+/**
+ * A recovered database that waits next to the data directory. A marker inside it identifies the restore, and moves with
+ * the data, so every step of the installation can be repeated after a crash.
+ */
+public final class StagedRestore {
+
+    private static final String MARKER = "holdfast.restored-by";
+
+    private final LocalServer local;
+    private final DataDirectorySwap swap;
+    private final DataDirectoryCopier copier;
+
+    public StagedRestore(LocalServer local, DataDirectorySwap swap, DataDirectoryCopier copier) {
+        this.local = local;
+        this.swap = swap;
+        this.copier = copier;
+    }
+
+    /** Returns the directory whose {@code data} subdirectory receives the database. */
+    public Path directory() {
+        Path data = local.settings().data();
+        return data.resolveSibling(data.getFileName() + ".restore");
+    }
+
+    /** Declares the recovered and cleanly stopped database complete. */
+    public void markStaged(UUID id) throws IOException {
+        DurableFile.write(stagedData().resolve(MARKER), markerContent(id));
+    }
+
+    public boolean isStaged(UUID id) throws PostgresException {
+        return hasMarker(stagedData(), id);
+    }
+
+    /** Returns whether the directory holds a completed restore of any ID. */
+    public boolean isComplete() {
+        return Files.exists(stagedData().resolve(MARKER));
+    }
+
+    public boolean isInstalled(UUID id) throws PostgresException {
+        return hasMarker(local.settings().data(), id);
+    }
+
+    /** Removes the marker that a backup of an earlier restore contains. */
+    public static void removeMarker(Path data) throws IOException {
+        DurableFile.delete(data.resolve(MARKER));
+    }
+
+    /**
+     * Makes the staged database the data directory. The server must be stopped.
+     *
+     * @return where the old data is retained; empty if there was none, or if this was done before
+     */
+    public Optional<Path> install(UUID id, Instant now) throws PostgresException, InterruptedException {
+        if (isInstalled(id)) {
+            local.unusableDataMarker().clear();
+            return Optional.empty();
+        }
+        if (local.hasProcesses()) {
+            throw new PostgresException("PostgreSQL is running; the node must be fenced before its data is replaced");
+        }
+        if (!local.dataDirectory().exists()) {
+            local.requireNoData();
+        }
+        Path copy = swap.stagingDirectory();
+        try {
+            if (isStaged(id)) {
+                swap.discardStaging();
+                DurableFile.rename(stagedData(), copy);
+            } else if (!hasMarker(copy, id)) {
+                throw new PostgresException("The restored data is missing from " + directory() + "; restore again");
+            }
+            FileTree.delete(directory());
+            prepare(copy, now);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot install the restored data in " + copy + ": " + e, e);
+        }
+        copier.preserveWalLink(local.unusableDataMarker());
+        Optional<Path> retained = swap.swapIn(now);
+        local.unusableDataMarker().clear();
+        return retained;
+    }
+
+    private void prepare(Path copy, Instant now) throws IOException, PostgresException {
+        EngineSettings settings = local.settings();
+        DataDirectory restored = new DataDirectory(copy, settings.configuration().orElse(copy));
+        if (local.dataDirectory().exists()) {
+            restored.copyUserConfigurationFrom(local.unusableDataMarker().savedDirectory().orElse(settings.data()));
+        }
+        for (String name : List.of("postgresql.conf", "pg_hba.conf", "pg_ident.conf")) {
+            // The source may have kept its configuration outside the data directory.
+            if (settings.configuration().isEmpty() && Files.notExists(copy.resolve(name))) {
+                DurableFile.write(copy.resolve(name), "");
+            }
+        }
+        restored.markCloned(settings.node(), Optional.empty());
+        long timeline = restored.readControlFile().timeline();
+        Path history = copy.resolve("pg_wal").resolve(TimelineHistory.fileName(timeline));
+        String content = new String(Files.readAllBytes(history), StandardCharsets.ISO_8859_1);
+        if (TimelineHistory.restoredAt(timeline, content).isEmpty()) {
+            DurableFile.replaceContent(
+                    history,
+                    (content + TimelineHistory.restoreComment(timeline, now)).getBytes(StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    private Path stagedData() {
+        return directory().resolve("data");
+    }
+
+    /** Includes the node, because a clone of the restored primary contains the marker too. */
+    private String markerContent(UUID id) {
+        return local.settings().node() + " " + id + "\n";
+    }
+
+    private boolean hasMarker(Path data, UUID id) throws PostgresException {
+        Path file = data.resolve(MARKER);
+        try {
+            return Files.exists(file) && Files.readString(file).equals(markerContent(id));
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package dev.holdfast.agent.postgres.process;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.Poller;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.ReplicationTls;
+import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.model.network.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+/**
+ * A temporary server on a restored copy of the data. It ignores the copy's own configuration, and cannot archive WAL,
+ * replicate, or run background workers such as subscriptions and job schedulers. Not thread-safe.
+ */
+public final class IsolatedServer implements AutoCloseable {
+
+    private static final int LOG_LINES = 8;
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final String ISOLATION = """
+            listen_addresses = ''
+            unix_socket_directories = ''
+            archive_command = ''
+            hot_standby = off
+            max_wal_senders = 0
+            max_worker_processes = 0
+            max_logical_replication_workers = 0
+            autovacuum = off
+            restart_after_crash = off
+            recovery_init_sync_method = syncfs
+            # Replay fails if the source had more prepared transactions, and would delete its commit timestamps.
+            max_prepared_transactions = 1000
+            track_commit_timestamp = on
+            lc_messages = 'C'
+            log_line_prefix = ''
+            # A failed statement may contain a password.
+            log_min_error_statement = panic
+            """;
+
+    private final Path directory;
+    private final EngineSettings settings;
+    private final PostgresBinaries binaries;
+    private final Poller poller;
+    private Optional<Process> process = Optional.empty();
+
+    /** The directory holds the configuration and the log, and the data in {@link #data}. */
+    public IsolatedServer(Path directory, EngineSettings settings, PostgresBinaries binaries, Poller poller) {
+        this.directory = directory;
+        this.settings = settings;
+        this.binaries = binaries;
+        this.poller = poller;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public Path data() {
+        return directory.resolve("data");
+    }
+
+    /** Kills any server on this directory, including one that an earlier agent process started, and deletes it. */
+    public void discard() throws PostgresException, InterruptedException {
+        close();
+        if (!poller.pollUntil(KILL_TIMEOUT, () -> PostgresProcesses.list(data()).isEmpty())) {
+            throw new PostgresException("Cannot kill the PostgreSQL processes in " + data());
+        }
+        try {
+            FileTree.delete(directory);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot delete " + directory + ": " + e, e);
+        }
+    }
+
+    /** Writes the configuration. The copy's {@code postgresql.auto.conf} must have been moved away. */
+    public void configure(Map<String, String> parameters) throws IOException {
+        StringBuilder content = new StringBuilder(ISOLATION);
+        Map<String, String> all = new TreeMap<>(parameters);
+        all.put("hba_file", directory.resolve("pg_hba.conf").toString());
+        all.put("ident_file", directory.resolve("pg_ident.conf").toString());
+        all.forEach((name, value) -> content.append(name + " = " + ManagedSettings.quote(value) + "\n"));
+        DurableFile.write(directory.resolve("postgresql.conf"), content.toString());
+        DurableFile.write(directory.resolve("pg_hba.conf"), "host all all 127.0.0.1/32 scram-sha-256\n");
+        DurableFile.write(directory.resolve("pg_ident.conf"), "");
+    }
+
+    /**
+     * Starts the server, and waits until recovery has ended. Only an interrupt limits the wait.
+     *
+     * @param monitor called during the wait; it may throw to abort it
+     */
+    public void start(Poller.Condition monitor, String... options) throws PostgresException, InterruptedException {
+        Process started;
+        try {
+            started = PostgresBinaries.processBuilder(command(List.of(), options))
+                    .redirectErrorStream(true)
+                    .redirectOutput(logFile().toFile())
+                    .start();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot start PostgreSQL in " + data() + ": " + e.getMessage(), e);
+        }
+        process = Optional.of(started);
+        PidFile pidFile = new PidFile(data());
+        while (!started.waitFor(20, TimeUnit.MILLISECONDS)) {
+            if (pidFile.status().equals(Optional.of("ready")) || monitor.isMet()) {
+                return;
+            }
+        }
+        throw new PostgresException(new ServerLog(logFile()).tail(LOG_LINES));
+    }
+
+    /** Starts the recovered server on a free loopback port, and returns a client with the agent's credentials. */
+    public PostgresClient open() throws PostgresException, InterruptedException {
+        int port;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = socket.getLocalPort();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot find a free port: " + e.getMessage(), e);
+        }
+        start(() -> false, "-c", "listen_addresses=127.0.0.1", "-p", Integer.toString(port));
+        EngineSettings.Credentials credentials = settings.credentials();
+        return new PostgresClient(
+                new Endpoint("127.0.0.1", port), credentials.username(), credentials.password(), ReplicationTls.DEFAULT);
+    }
+
+    /** Shuts the server down cleanly. It must have no sessions. */
+    public void stop() throws PostgresException, InterruptedException {
+        Process running = process.orElseThrow();
+        running.destroy();
+        if (running.waitFor() != 0) {
+            throw new PostgresException("The shutdown failed: " + new ServerLog(logFile()).tail(LOG_LINES));
+        }
+    }
+
+    /** Gives the stopped copy this agent's superuser and password, because the backup may predate them. */
+    public void resetSuperuser() throws IOException, PostgresException, InterruptedException {
+        String role = '"' + settings.credentials().username().replace("\"", "\"\"") + '"';
+        String password = settings.credentials()
+                .password()
+                .replace("\\", "\\\\")
+                .replace("'", "''")
+                .replace("\n", "\\n");
+        Path script = directory.resolve("superuser.sql");
+        // The first statement fails if the role exists.
+        DurableFile.write(script, """
+                CREATE ROLE %1$s
+                SET exit_on_error = on
+                ALTER ROLE %1$s SUPERUSER LOGIN PASSWORD E'%2$s' VALID UNTIL 'infinity'
+                """.formatted(role, password));
+        try {
+            Process single = PostgresBinaries.processBuilder(
+                            command(List.of("--single"), "-c", "default_transaction_read_only=off", "template1"))
+                    .redirectInput(script.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(logFile().toFile())
+                    .start();
+            process = Optional.of(single);
+            if (single.waitFor() != 0) {
+                throw new PostgresException("Cannot set up the role " + role + " in the restored database: "
+                        + new ServerLog(logFile()).tail(LOG_LINES));
+            }
+        } finally {
+            Files.deleteIfExists(script);
+        }
+    }
+
+    /** Kills the server if it is running. The files are kept. */
+    @Override
+    public void close() {
+        process.ifPresent(running -> {
+            running.descendants().forEach(ProcessHandle::destroyForcibly);
+            running.destroyForcibly();
+        });
+        PostgresProcesses.list(data()).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private List<String> command(List<String> mode, String... options) throws PostgresException {
+        List<String> arguments = new ArrayList<>(mode);
+        arguments.addAll(List.of("-D", data().toString(), "-c", "config_file=" + directory.resolve("postgresql.conf")));
+        arguments.addAll(List.of(options));
+        return binaries.commandLine("postgres", arguments);
+    }
+
+    private Path logFile() {
+        return directory.resolve("postgres.log");
+    }
+}
