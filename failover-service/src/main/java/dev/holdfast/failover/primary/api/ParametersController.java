@@ -49,7 +49,7 @@ class ParametersController {
         Map<String, String> declared = snapshot.cluster()
                 .settings()
                 .postgresql()
-                .map(PostgresSettings::parameters)
+                .map(PostgresSettings::effectiveParameters)
                 .orElseThrow();
         String digest = ServerParameters.digest(declared);
         return new ParametersView(
