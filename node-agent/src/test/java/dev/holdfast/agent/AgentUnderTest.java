@@ -122,6 +122,10 @@ final class AgentUnderTest implements AutoCloseable {
     }
 
     AgentApi api() {
+        return client(AgentApi.class);
+    }
+
+    <T> T client(Class<T> api) {
         RestClient client = RestClient.builder()
                 .baseUrl(url())
                 .defaultHeader("Authorization", "Bearer " + TOKEN)
@@ -131,7 +135,7 @@ final class AgentUnderTest implements AutoCloseable {
                 .build();
         return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(client))
                 .build()
-                .createClient(AgentApi.class);
+                .createClient(api);
     }
 
     String url() {
@@ -184,7 +188,7 @@ final class AgentUnderTest implements AutoCloseable {
 
     Connection connect() throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://" + address() + "/postgres?connectTimeout=5&ApplicationName=user", USER, PASSWORD);
+                "jdbc:postgresql://" + address() + "/postgres?connectTimeout=5&ApplicationName=user", USER, settings.getOrDefault("holdfast.agent.postgres.password", PASSWORD));
     }
 
     String sql(String sql) throws SQLException {

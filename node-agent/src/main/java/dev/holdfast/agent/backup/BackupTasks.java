@@ -43,7 +43,6 @@ import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.data.repository.Repository;
 /** Performs the actions of jobs. Each can be repeated after a crash, and an interrupt cancels it. */
 final class BackupTasks implements JobRunner {
 

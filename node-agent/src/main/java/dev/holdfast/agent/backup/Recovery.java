@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.data.repository.Repository;
 /**
  * Restores a backup into an {@link IsolatedServer} and replays WAL to a target. It succeeds only if the target was
  * reached, and leaves the copy promoted and cleanly stopped.

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.springframework.data.repository.Repository;
 /**
  * Maintains the scripts that {@code archive_command} and {@code restore_command} run. They work without the agent, so
  * archiving continues while it or the control plane is down. Thread-safe.

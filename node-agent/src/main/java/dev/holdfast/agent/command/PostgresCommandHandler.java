@@ -1,6 +1,5 @@
 package dev.holdfast.agent.command;
 
-import org.openjdk.jmh.results.Result;
 import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.PostgresException;

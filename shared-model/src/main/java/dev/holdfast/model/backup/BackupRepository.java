@@ -4,7 +4,7 @@ import dev.holdfast.model.hook.RestartHook;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import jakarta.validation.constraints.Pattern;
 /**
  * The location of backups and archived WAL: either a directory or an S3 bucket. Clusters can share a repository.
  *

@@ -7,7 +7,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import jakarta.validation.constraints.Pattern;
 import java.util.stream.Stream;
 /**
  * The point to which a database is restored. At most one of {@code time}, {@code lsn}, {@code restorePoint} and

@@ -3,7 +3,7 @@ package dev.holdfast.model.backup;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import jakarta.validation.constraints.Pattern;
 import static java.util.Objects.requireNonNullElse;
 /**
  * A bucket of an S3-compatible object store, which must be reachable over TLS.

@@ -1,0 +1,144 @@
+package dev.holdfast.model.backup;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static dev.holdfast.model.backup.Catalogs.backup;
+import static dev.holdfast.model.backup.Catalogs.minute;
+import static dev.holdfast.model.backup.Catalogs.planner;
+import static dev.holdfast.model.backup.Catalogs.timeline;
+import static dev.holdfast.model.backup.Catalogs.wal;
+import static dev.holdfast.model.backup.Catalogs.within;
+import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
+
+import org.junit.jupiter.api.Test;
+
+class RecoveryPlannerTest {
+
+    private static final List<Backup> BACKUPS = List.of(backup("A", 1, 2), backup("B", 1, 6));
+    private static final RecoveryPlanner CONTINUOUS = planner(BACKUPS, List.of(wal(1, 1, 9)));
+
+    private static RecoveryTarget at(Instant time) {
+        return LATEST.withTime(Optional.of(time));
+    }
+
+    @Test
+    void selectsNewestBackupThatEndedBeforeTarget() throws Exception {
+        assertThat(CONTINUOUS.plan(LATEST, false).backup().label()).isEqualTo("B");
+        assertThat(CONTINUOUS.plan(at(minute(5)), false).backup().label()).isEqualTo("A");
+        assertThat(CONTINUOUS.plan(LATEST.withLsn(Optional.of(within(5))), false).backup().label()).isEqualTo("A");
+        assertThat(CONTINUOUS.plan(LATEST.withLsn(Optional.of(within(6))), false).backup().label()).isEqualTo("B");
+    }
+
+    /** pgBackRest 2.55.1 records the end of a backup in whole seconds. */
+    @Test
+    void skipsBackupThatEndedInSameSecondAsTarget() throws Exception {
+        Instant target = BACKUPS.getLast().completedAt().plusMillis(500);
+
+        assertThat(CONTINUOUS.plan(at(target), false).backup().label()).isEqualTo("A");
+    }
+
+    @Test
+    void rejectsTargetOutsideWindow() throws Exception {
+        assertThatThrownBy(() -> CONTINUOUS.plan(at(minute(1)), true))
+                .hasMessageContainingAll("before the end of the first backup", "00:01:51Z to 2026-01-01T00:09:00Z");
+        assertThatThrownBy(() -> CONTINUOUS.plan(at(minute(10)), false)).hasMessageContaining("after the end");
+        assertThatThrownBy(() -> CONTINUOUS.plan(LATEST.withLsn(Optional.of(within(10))), false))
+                .hasMessageContaining("after the end");
+        assertThat(CONTINUOUS.plan(at(minute(10)), true).lastSegment()).isEqualTo(9);
+    }
+
+    @Test
+    void gapEndsWindowAndPreventsRecoveryBeyondIt() throws Exception {
+        RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 3), wal(1, 5, 7), wal(1, 9, 9)));
+
+        assertThat(planner.windows())
+                .extracting(window -> window.missingSegment().orElseThrow())
+                .containsExactly("000000010000000000000004", "000000010000000000000008");
+        assertThatThrownBy(() -> planner.plan(LATEST, true)).hasMessageContaining("000000010000000000000008 is missing");
+        assertThatThrownBy(() -> planner.plan(at(minute(5)), true)).hasMessageContaining("000000010000000000000004");
+        assertThat(planner.plan(at(minute(7)), false).lastSegment()).isEqualTo(7);
+        assertThat(planner.findMissingWal(BACKUPS.getFirst())).hasSize(2);
+        assertThat(planner.findMissingWal(BACKUPS.getLast())).singleElement().asString().contains("08 is missing");
+    }
+
+    @Test
+    void namesBackupWithoutItsOwnWal() {
+        RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 5), wal(1, 7, 9)));
+
+        assertThatThrownBy(() -> planner.plan(LATEST, false))
+                .hasMessageContaining("Backup B cannot be restored, because its own WAL segment 000000010000000000000006");
+    }
+
+    @Test
+    void ignoresWalThatFormerPrimaryArchivedBeyondFork() throws Exception {
+        RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 9), wal(2, 4, 5)), timeline(Optional.empty(), 4));
+
+        assertThat(planner.plan(LATEST, false).segmentNames())
+                .containsExactly(
+                        "000000010000000000000002",
+                        "000000010000000000000003",
+                        "000000020000000000000004",
+                        "000000020000000000000005");
+    }
+
+    @Test
+    void endsBeforeForkIfNewTimelineHasNoWalYet() throws Exception {
+        RecoveryPlan plan = planner(BACKUPS, List.of(wal(1, 1, 9)), timeline(Optional.empty(), 8)).plan(LATEST, false);
+
+        assertThat(plan.timeline().id()).isEqualTo(1);
+        assertThat(plan.lastSegment()).isEqualTo(7);
+    }
+
+    @Test
+    void historyFileProvesThatWalIsMissing() {
+        RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 7)), timeline(Optional.empty(), 9));
+
+        assertThatThrownBy(() -> planner.plan(LATEST, false)).hasMessageContaining("000000010000000000000008 is missing");
+    }
+
+    @Test
+    void timeBeforeRestoreSelectsAbandonedTimeline() throws Exception {
+        RecoveryPlanner planner = planner(
+                BACKUPS,
+                List.of(wal(1, 1, 9), new WalRange(2, 4, 5, minute(12))),
+                timeline(Optional.of(minute(10)), 4));
+
+        assertThat(planner.plan(at(minute(8)), false).timeline().id()).isEqualTo(1);
+        assertThat(planner.plan(at(minute(11)), false).timeline().id()).isEqualTo(2);
+        assertThat(planner.plan(at(minute(11)), false).backup().label()).isEqualTo("A");
+        assertThat(planner.windows()).extracting(RecoveryWindow::timeline).containsExactly(1, 2);
+    }
+
+    @Test
+    void followsHistoryWhoseSwitchPointsDecrease() throws Exception {
+        RecoveryPlanner planner = planner(
+                BACKUPS, List.of(wal(1, 1, 7), wal(2, 8, 9), wal(3, 4, 12)), timeline(Optional.empty(), 8, 4));
+
+        RecoveryPlan plan = planner.plan(LATEST, false);
+
+        assertThat(plan.backup().label()).isEqualTo("A");
+        assertThat(plan.segmentNames().skip(2)).hasSize(9).allMatch(name -> name.startsWith("00000003"));
+    }
+
+    @Test
+    void restorePointStartsFromOldestBackupWithContinuousWal() throws Exception {
+        RecoveryTarget target = LATEST.withRestorePoint(Optional.of("before"));
+
+        assertThat(CONTINUOUS.plan(target, false).backup().label()).isEqualTo("A");
+        assertThat(planner(BACKUPS, List.of(wal(1, 2, 2), wal(1, 6, 9))).plan(target, false).backup().label())
+                .isEqualTo("B");
+    }
+
+    @Test
+    void snapshotNeedsOnlyItsOwnWal() throws Exception {
+        RecoveryPlanner planner =
+                planner(List.of(backup("A", 1, 2).withSnapshot(Optional.of("v1"))), List.of(wal(1, 2, 3), wal(1, 8, 9)));
+
+        assertThat(planner.plan(LATEST.withSnapshot(Optional.of("v1")), false).segmentNames()).hasSize(1);
+        assertThatThrownBy(() -> planner.plan(LATEST.withSnapshot(Optional.of("v2")), false))
+                .hasMessageContaining("no snapshot v2");
+    }
+}

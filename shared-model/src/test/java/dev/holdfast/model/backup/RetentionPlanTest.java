@@ -1,0 +1,51 @@
+package dev.holdfast.model.backup;
+
+import java.util.List;
+import java.util.Optional;
+import static org.assertj.core.api.Assertions.assertThat;
+import static dev.holdfast.model.backup.Catalogs.backup;
+import static dev.holdfast.model.backup.Catalogs.minute;
+
+import org.junit.jupiter.api.Test;
+
+class RetentionPlanTest {
+
+    private static final Backup A = backup("A", 1, 2);
+    private static final Backup A1 = backup("A1", 1, 3).withType(BackupType.DIFFERENTIAL).withDependsOn(List.of("A"));
+    private static final Backup B = backup("B", 1, 4);
+    private static final Backup C = backup("C", 1, 6);
+
+    private static RetentionPlan plan(int fullBackups, Optional<String> verification, Backup... backups) {
+        return RetentionPlan.of(
+                List.of(backups),
+                new BackupSettings(
+                        new BackupRepository(Optional.of("/backups"), Optional.empty(), Optional.empty()),
+                        new BackupSchedule(Optional.empty(), Optional.empty(), Optional.empty(), verification, "UTC"),
+                        new BackupRetention(fullBackups),
+                        Optional.empty()));
+    }
+
+    @Test
+    void expiresDependentsBeforeTheirBase() {
+        assertThat(plan(2, Optional.empty(), A, A1, B, C)).isEqualTo(new RetentionPlan(List.of(A1, A), B));
+        assertThat(plan(4, Optional.empty(), A, A1, B, C)).isEqualTo(new RetentionPlan(List.of(), A));
+    }
+
+    @Test
+    void keepsLastVerifiedBackupWithItsBase() {
+        Backup verified = A1.withVerifiedAt(Optional.of(minute(3)));
+
+        assertThat(plan(1, Optional.empty(), A, verified, B, C)).isEqualTo(new RetentionPlan(List.of(B), C));
+        assertThat(plan(1, Optional.of("@daily"), A, verified, B, C)).isEqualTo(new RetentionPlan(List.of(B), verified));
+        assertThat(plan(1, Optional.of("@daily"), A, verified, C.withVerifiedAt(Optional.of(minute(7)))).expired())
+                .containsExactly(verified, A);
+    }
+
+    @Test
+    void keepsSnapshotsWithoutCountingThem() {
+        Optional<String> name = Optional.of("snapshot");
+
+        assertThat(plan(1, Optional.empty(), A.withSnapshot(name), A1, B, C.withSnapshot(name)))
+                .isEqualTo(new RetentionPlan(List.of(A1), B));
+    }
+}
