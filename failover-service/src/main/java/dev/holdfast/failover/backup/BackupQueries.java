@@ -1,5 +1,6 @@
 package dev.holdfast.failover.backup;
 
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemException;

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.backup;
 
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.model.backup.BackupType;

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.backup;
 
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;

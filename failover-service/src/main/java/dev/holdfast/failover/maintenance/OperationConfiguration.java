@@ -2,7 +2,7 @@ package dev.holdfast.failover.maintenance;
 
 import dev.holdfast.platform.operation.OperationHandler;
 import dev.holdfast.platform.operation.OperationTypes;
-import io.swagger.v3.oas.annotations.Operation;
+import dev.holdfast.platform.store.operation.Operation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

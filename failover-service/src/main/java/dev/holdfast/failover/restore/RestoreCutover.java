@@ -1,5 +1,6 @@
 package dev.holdfast.failover.restore;
 
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.restore;
 
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.failover.backup.BackupOperations;

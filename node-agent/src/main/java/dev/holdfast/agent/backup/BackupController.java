@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup;
 
+import io.swagger.v3.oas.annotations.tags.Tag;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.PostgresException;

@@ -16,6 +16,7 @@ import dev.holdfast.api.agent.CommandAction.Promote;
 import dev.holdfast.api.agent.CommandAction.Reinitialize;
 import dev.holdfast.api.agent.CommandAction.Release;
 import dev.holdfast.api.agent.CommandAction.Restart;
+import dev.holdfast.api.agent.CommandAction.Restore;
 import dev.holdfast.api.agent.CommandAction.Resume;
 import dev.holdfast.api.agent.CommandAction.Synchronize;
 import dev.holdfast.api.agent.CommandAction.Verify;

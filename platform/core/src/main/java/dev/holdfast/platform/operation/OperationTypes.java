@@ -1,6 +1,6 @@
 package dev.holdfast.platform.operation;
 
-import io.swagger.v3.oas.annotations.Operation;
+import dev.holdfast.platform.store.operation.Operation;
 import java.util.Map;
 import java.util.function.Function;
 /**
