@@ -32,6 +32,7 @@ tags:
   - {name: Hosts, description: Register the machines that run application instances.}
   - {name: Applications, description: Declare where an application runs and how it scales.}
   - {name: Deployments, description: Roll releases out and back.}
+  - {name: Snapshots, description: "Keep named database snapshots, and export or import the state of the control plane."}
   - {name: Journal, description: Audit and follow state changes.}
   - {name: Gateway, description: Inspect the routing state and counters of one gateway.}
 paths: {}

@@ -1191,6 +1191,15 @@ ServerRestartRequest:
   healthyTimeout: >-
     Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`).
 
+SnapshotImportView:
+  snapshotRevision: Revision at which the snapshot was exported.
+  exportedAt: Time of the export.
+  revision: Revision of the store after the import.
+  imported: Number of imported objects, by kind.
+  kept: Objects of the snapshot that the store already had. They are unchanged.
+  blockedClusters: Clusters that receive no commands or writes until their primary is acknowledged.
+  warnings: Imported state to review, such as pauses and routing controls that are off.
+
 SpareSettings:
   required: Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares.
   stabilization: Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`.

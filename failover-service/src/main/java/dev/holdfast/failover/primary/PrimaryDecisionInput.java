@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import java.util.Objects;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.model.AgentReport;
@@ -163,9 +164,29 @@ public record PrimaryDecisionInput(
         return BootstrapDecision.restoredRecord(now, policy(), members(), Objects.requireNonNull(reports.get(primary)), token);
     }
 
-    /** Decides which node to adopt as the primary when the stored record is stale. */
-    public BootstrapDecision decideAdoption() {
-        return BootstrapDecision.decideAdoption(now, policy(), members(), reports, healthVerdicts());
+    /**
+     * Decides which node to adopt as the primary when the stored record is stale.
+     *
+     * @param expected the primary according to the operator; the only evidence in a webhook cluster
+     * @param revision the store's revision, which no earlier epoch of a webhook cluster exceeds
+     */
+    public BootstrapDecision decideAdoption(Optional<NodeId> expected, Revision revision) {
+        if (cluster.cluster().settings().webhook().isPresent()) {
+            return expected.filter(healthVerdicts()::containsKey).isPresent()
+                    ? BootstrapDecision.decideForWebhookCluster(
+                            now, revision.next(), expected, members(), healthVerdicts())
+                    : new BootstrapDecision.Wait("the nodes of a webhook cluster cannot be queried; set the parameter"
+                            + " primary to the node of this cluster that is active now");
+        }
+        BootstrapDecision found = BootstrapDecision.decideAdoption(now, policy(), members(), reports, healthVerdicts());
+        if (found instanceof BootstrapDecision.Adopt(var record) && expected.isPresent()) {
+            NodeId primary = record.primaryState().primary();
+            if (!primary.equals(expected.get())) {
+                return new BootstrapDecision.Wait(
+                        "the agents report " + primary + " as the primary (expected " + expected.get() + ")");
+            }
+        }
+        return found;
     }
 
     /** Returns the cluster's own pause, or else the global pause. */

@@ -104,6 +104,15 @@ public sealed interface BootstrapDecision {
             List<Member> members,
             Map<NodeId, AgentReport> reports,
             Map<NodeId, HealthStatus> verdicts) {
+        // The declaration may be as old as the record, and lack the node that has replaced a stopped primary.
+        for (AgentReport report : reports.values()) {
+            Optional<NodeId> undeclared = report.upstream()
+                    .filter(upstream -> members.stream().map(Member::id).noneMatch(upstream::equals));
+            if (undeclared.isPresent()) {
+                return new Wait(report.node() + " follows " + undeclared.get()
+                        + ", which is not a node of the cluster; declare that node first");
+            }
+        }
         return switch (decide(now, policy, members, reports, verdicts)) {
             case Start stopped -> {
                 AgentReport primary = Objects.requireNonNull(reports.get(stopped.node()));

@@ -206,6 +206,7 @@ final class FakeAgent implements AgentApi {
                 yield isPrimary();
             }
             case CommandAction.Verify ignored -> isPrimary();
+            case CommandAction.Restore ignored -> false;
             case CommandAction.DropSlots drop -> slots.removeAll(drop.names()) || isPrimary();
             case CommandAction.Configure configure -> {
                 boolean valid = !configure.parameters().containsKey(rejectedParameter);

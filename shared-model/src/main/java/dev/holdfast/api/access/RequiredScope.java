@@ -1,5 +1,6 @@
 package dev.holdfast.api.access;
 
+import dev.holdfast.api.ControlPlaneSnapshots;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
@@ -49,6 +50,10 @@ public final class RequiredScope {
      */
     public static Optional<Scope> of(String method, String rawPath) {
         String path = decode(rawPath);
+        if (path.equals(ControlPlaneSnapshots.PATH)) {
+            // Even the export, because it contains secrets.
+            return Optional.of(Scope.ADMIN);
+        }
         if (READ_METHODS.contains(method)) {
             return isPublic(path) ? Optional.empty() : Optional.of(Scope.READ);
         }

@@ -3,7 +3,10 @@ package dev.holdfast.model.id;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** The sequence number of a change to the cluster state: totally ordered, gapless, in commit order, starting at 1. */
+/**
+ * The sequence number of a change to the cluster state: totally ordered, in commit order, starting at 1. Only the
+ * import of a control-plane snapshot leaves a gap.
+ */
 public record Revision(@JsonValue long value) implements Comparable<Revision> {
 
     /** The revision before the first change, and the version of a value that has not been stored. */

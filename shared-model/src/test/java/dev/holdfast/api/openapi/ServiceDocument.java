@@ -102,7 +102,9 @@ final class ServiceDocument {
         require(operation.has("summary"), id + " lacks a summary");
         require(tags.contains(operation.at("/tags/0").asString("")), "base.yaml lacks the tag of " + id);
         operation.path("parameters").forEach(parameter -> describeParameter(path, (ObjectNode) parameter, example));
-        if (operation.path("requestBody") instanceof ObjectNode body) {
+        // A file upload has no example.
+        if (operation.path("requestBody") instanceof ObjectNode body
+                && !body.path("content").has("application/gzip")) {
             require(example.has("body"), "examples.yaml lacks a body for " + id);
             describeBody(body, example);
         }

@@ -46,7 +46,8 @@ class OpenApiExamplesIT {
         List<Arguments> examples = new ArrayList<>();
         JsonNode paths = quickstart.control().get("/v3/api-docs").path("paths");
         paths.forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
-            if (operation.has("requestBody")) {
+            if (operation.has("requestBody")
+                    && !operation.at("/requestBody/content").has("application/gzip")) {
                 String name = operation.path("operationId").asString();
                 examples.add(argumentSet(name, method.toUpperCase(Locale.ROOT), path, operation));
             }

@@ -156,8 +156,9 @@ public final class FailoverCommands {
         boolean isStaleRecord = decision.rejection()
                 .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD)
                 .isPresent();
-        if (isStaleRecord && request instanceof OperatorRequest.AcknowledgeFlapping) {
-            return adoptCurrentPrimary(change, stored, input, request.operator());
+        if (isStaleRecord && request instanceof OperatorRequest.AcknowledgeFlapping acknowledgment) {
+            BootstrapDecision adoption = input.decideAdoption(acknowledgment.primary(), change.revision());
+            return adoptCurrentPrimary(change, stored, adoption, request.operator());
         }
         if (decision.rejection().isPresent()) {
             // Any other pending transition is left to the replica that owns the cluster.
@@ -172,8 +173,8 @@ public final class FailoverCommands {
 
     /** Replaces a stale record. The operator has confirmed that no other control plane manages the cluster. */
     private static Outcome adoptCurrentPrimary(
-            StateChange change, ClusterPrimary stored, PrimaryDecisionInput input, String operator) {
-        return switch (input.decideAdoption()) {
+            StateChange change, ClusterPrimary stored, BootstrapDecision adoption, String operator) {
+        return switch (adoption) {
             case BootstrapDecision.Adopt adopt ->
                 // Any failover that was running in the stale record has ended.
                 Outcome.accepted(PrimaryJournal.recordBootstrap(

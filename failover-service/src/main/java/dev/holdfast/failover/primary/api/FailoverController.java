@@ -1,5 +1,8 @@
 package dev.holdfast.failover.primary.api;
 
+import dev.holdfast.model.id.NodeId;
+import io.swagger.v3.oas.annotations.Parameter;
+import org.springframework.web.bind.annotation.RequestParam;
 import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
 import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
@@ -122,10 +125,15 @@ class FailoverController {
     @Operation(operationId = "acknowledgeFailovers", summary = "Acknowledge failovers", description = """
             Enables automatic failover again after flapping or a restore of the store. After a restore, this \
             adopts the current primary; first make sure that no other control plane manages the cluster.""")
-    ResponseEntity<?> acknowledge(@PathVariable ClusterId id, WriteRequest write) {
+    ResponseEntity<?> acknowledge(
+            @PathVariable ClusterId id,
+            @Parameter(description = "The current primary, after a restore. Required for a webhook cluster.")
+                    @RequestParam
+                    Optional<NodeId> primary,
+            WriteRequest write) {
         String caller = Caller.current().name();
-        var template =
-                new RequestTemplate(Optional.empty(), epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, caller));
+        var template = new RequestTemplate(
+                Optional.empty(), epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, caller, primary));
         return submit(write, id, Optional.empty(), template);
     }
 

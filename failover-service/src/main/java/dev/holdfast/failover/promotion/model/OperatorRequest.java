@@ -41,8 +41,17 @@ public sealed interface OperatorRequest {
     /** Cancels the running failover or switchover before any node is promoted. */
     record Cancel(long epoch, String operator) implements OperatorRequest {}
 
-    /** Enables automatic failover again after the operator has investigated flapping or a restored store. */
-    record AcknowledgeFlapping(long epoch, String operator) implements OperatorRequest {}
+    /**
+     * Enables automatic failover again after the operator has investigated flapping or a restored store.
+     *
+     * @param primary the node that the operator has found to be the primary; used only if the record is stale
+     */
+    record AcknowledgeFlapping(long epoch, String operator, Optional<NodeId> primary) implements OperatorRequest {
+
+        public AcknowledgeFlapping(long epoch, String operator) {
+            this(epoch, operator, Optional.empty());
+        }
+    }
 
     /** Acknowledges commits without a standby until one has caught up. */
     record Degrade(long epoch, String operator, String reason) implements OperatorRequest {}

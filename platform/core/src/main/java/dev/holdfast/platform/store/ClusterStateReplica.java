@@ -240,7 +240,8 @@ public final class ClusterStateReplica implements AutoCloseable {
         Optional<List<JournalEvent>> events = view.eventsAfter(current.revision(), MAX_INCREMENTAL_EVENTS);
         if (events.isEmpty()
                 || events.get().size() == MAX_INCREMENTAL_EVENTS
-                || current.revision().isAfter(view.revision())) {
+                // The store was rolled back, or an import has skipped revisions.
+                || events.get().size() != view.revision().value() - current.revision().value()) {
             return readAll(view);
         }
         Set<ClusterId> changedClusters = new LinkedHashSet<>();

@@ -86,6 +86,19 @@ public interface StateChange extends StateView {
     /** Deletes the resource with these key parts, if it exists, and the resources that it owns. */
     void delete(ResourceType<?> type, Object... key);
 
+    /**
+     * Prepares this change to import the state of another store. The next recorded event gets a revision after
+     * {@code skipTo}, which leaves a gap, and the change may hold the revision lock for 20 seconds. Like a {@code put},
+     * it must follow a {@link #record}, and another event must follow it.
+     */
+    void beginImport(Revision skipTo);
+
+    /**
+     * Stores the resources as they are, including their versions. They must not exist, and their owners must exist or
+     * be among them.
+     */
+    void insertResources(Collection<StoredResource> resources);
+
     /** Stores the operation. Unfinished operations cannot share a lock, and each needs its own event and revision. */
     Operation put(Operation operation);
 

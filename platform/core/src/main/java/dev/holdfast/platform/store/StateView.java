@@ -94,6 +94,9 @@ public interface StateView {
         return resources(type, ResourceQuery.ALL);
     }
 
+    /** Returns the resources of all types, ordered by kind and key. */
+    List<StoredResource> storedResources();
+
     List<Observer> observers();
 
     /** Returns the opinions of all observers on one node, including observers that are not live. */

@@ -40,7 +40,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The store contract for cluster primaries. */
-abstract class ClusterPrimaryContract extends ResourceContract {
+abstract class ClusterPrimaryContract extends ImportContract {
 
     private static final NodeId NODE_2 = new NodeId("node-2");
 

@@ -53,6 +53,23 @@ class ClusterStateReplicaTest {
     }
 
     @Test
+    void reloadsFullStateAfterImport() {
+        declare("shop", "node-1");
+        replica.start();
+        await().until(replica::isConnected);
+
+        memoryStore.change(change -> {
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED));
+            change.beginImport(new Revision(1_000));
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED));
+            return change.put(StoreFixtures.cluster("cart"));
+        });
+
+        await().until(() -> replica.state().revision().equals(new Revision(1_001)));
+        assertThat(replica.state().clusters()).containsOnlyKeys(SHOP, CART);
+    }
+
+    @Test
     void startsWithInitialStateThenLoadsFullState() {
         declare("shop", "node-1");
         ClusterState saved = new ClusterState(new Revision(99), List.of(), java.util.Map.of());

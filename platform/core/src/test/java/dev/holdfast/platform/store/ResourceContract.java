@@ -36,11 +36,11 @@ abstract class ResourceContract extends RoutingControlContract {
     }
 
     private static final ResourceType<Item> ITEM = type("item");
-    private static final ResourceType<Item> CLUSTER_ITEM =
+    static final ResourceType<Item> CLUSTER_ITEM =
             type("cluster-item").ownedByCluster(item -> new ClusterId(item.group()));
-    private static final ResourceType<Item> REGION_ITEM =
+    static final ResourceType<Item> REGION_ITEM =
             type("region-item").ownedByRegion(item -> new RegionId(item.group()));
-    private static final ResourceType<Item> CHILD =
+    static final ResourceType<Item> CHILD =
             type("child").ownedBy(CLUSTER_ITEM, item -> List.of(item.group(), item.number()));
 
     private static ResourceType<Item> type(String kind) {

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.web;
 
+import dev.holdfast.api.ControlPlaneSnapshots;
 import dev.holdfast.api.problem.ProblemCode;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ReadListener;
@@ -26,15 +27,23 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        if (request.getContentLengthLong() > MAX_BODY_BYTES) {
-            problems.write(response, ProblemCode.DOCUMENT_TOO_LARGE, tooLargeMessage());
+        long limit = limitOf(request);
+        if (request.getContentLengthLong() > limit) {
+            problems.write(response, ProblemCode.DOCUMENT_TOO_LARGE, tooLargeMessage(limit));
             return;
         }
         chain.doFilter(new LimitedRequest(request), response);
     }
 
-    static String tooLargeMessage() {
-        return "The request body must not exceed " + MAX_BODY_BYTES + " bytes. Declare large clusters node by node.";
+    private static long limitOf(HttpServletRequest request) {
+        return ControlPlaneSnapshots.PATH.equals(request.getRequestURI())
+                ? ControlPlaneSnapshots.MAX_BYTES
+                : MAX_BODY_BYTES;
+    }
+
+    private static String tooLargeMessage(long limit) {
+        return "The request body must not exceed " + limit + " bytes."
+                + (limit == MAX_BODY_BYTES ? " Declare large clusters node by node." : "");
     }
 
     private static final class LimitedRequest extends HttpServletRequestWrapper {
@@ -45,17 +54,19 @@ final class BodyLimitFilter extends OncePerRequestFilter {
 
         @Override
         public ServletInputStream getInputStream() throws IOException {
-            return new LimitedStream(super.getInputStream());
+            return new LimitedStream(super.getInputStream(), limitOf(this));
         }
     }
 
     private static final class LimitedStream extends ServletInputStream {
 
         private final ServletInputStream body;
+        private final long limit;
         private long read;
 
-        LimitedStream(ServletInputStream body) {
+        LimitedStream(ServletInputStream body, long limit) {
             this.body = body;
+            this.limit = limit;
         }
 
         @Override
@@ -74,8 +85,8 @@ final class BodyLimitFilter extends OncePerRequestFilter {
 
         private void countBytes(int bytes) throws IOException {
             read += bytes;
-            if (read > MAX_BODY_BYTES) {
-                throw new BodyTooLargeException();
+            if (read > limit) {
+                throw new BodyTooLargeException(limit);
             }
         }
 
@@ -100,8 +111,8 @@ final class BodyLimitFilter extends OncePerRequestFilter {
 
         private static final long serialVersionUID = 1L;
 
-        BodyTooLargeException() {
-            super("the body is larger than " + MAX_BODY_BYTES + " bytes");
+        BodyTooLargeException(long limit) {
+            super(tooLargeMessage(limit));
         }
     }
 }

@@ -63,7 +63,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             HttpMessageNotReadableException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof BodyLimitFilter.BodyTooLargeException) {
-                return problems.problemResponse(ProblemCode.DOCUMENT_TOO_LARGE, BodyLimitFilter.tooLargeMessage());
+                return problems.problemResponse(ProblemCode.DOCUMENT_TOO_LARGE, String.valueOf(cause.getMessage()));
             }
             if (cause instanceof ProblemException problem) {
                 return handleProblem(problem);

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.ObserverId;
@@ -54,10 +55,14 @@ final class PostgresChange extends PostgresView implements StateChange {
      */
     private static final Duration MAX_DURATION = Duration.ofSeconds(3);
 
+    /** An import writes every cluster. Other changes time out meanwhile. Shorter than the API proxy's timeout. */
+    private static final Duration MAX_IMPORT_DURATION = Duration.ofSeconds(20);
+
     private final LongSupplier nanoClock;
     private final long lockedAt;
     private final Revision before;
     private Revision latest;
+    private Duration maxDuration = MAX_DURATION;
 
     PostgresChange(StoreTables tables, Duration observerTtl, RevisionCounter locked, LongSupplier nanoClock) {
         super(tables, observerTtl, locked);
@@ -312,6 +317,29 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
+    public void beginImport(Revision skipTo) {
+        requireRecorded();
+        maxDuration = MAX_IMPORT_DURATION;
+        if (skipTo.isAfter(latest)) {
+            latest = skipTo;
+        }
+    }
+
+    @Override
+    public void insertResources(Collection<StoredResource> resources) {
+        requireRecorded();
+        checkDeadline();
+        // Foreign keys are checked at the end of the statement, so a resource may precede its parent.
+        jdbc.sql("""
+                INSERT INTO resource (kind, key, cluster_id, region_id, parent_kind, parent_key, document, version)
+                SELECT id ->> 'kind', id ->> 'key', cluster, region, parent ->> 'kind', parent ->> 'key',
+                       document, version
+                FROM jsonb_to_recordset(CAST(:rows AS jsonb))
+                    AS given (id jsonb, cluster text, region text, parent jsonb, document jsonb, version bigint)\
+                """).param("rows", ColumnCodec.write(List.copyOf(resources))).update();
+    }
+
+    @Override
     public Operation put(Operation operation) {
         Optional<Operation> stored = operation(operation.id());
         requireVersion("operation " + operation.id(), stored.map(Operation::version), operation.version());
@@ -433,9 +461,9 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     /** Aborts a change that runs too long, because all other changes wait for it and would time out. */
     private void checkDeadline() {
-        if (nanoClock.getAsLong() - lockedAt > MAX_DURATION.toNanos()) {
+        if (nanoClock.getAsLong() - lockedAt > maxDuration.toNanos()) {
             throw new StoreUnavailableException(
-                    "the change took longer than " + MAX_DURATION.toSeconds() + " s and was aborted",
+                    "the change took longer than " + maxDuration.toSeconds() + " s and was aborted",
                     new SQLTimeoutException("other changes are waiting for the revision lock"));
         }
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -217,6 +218,11 @@ class PostgresView implements StateView {
     }
 
     @Override
+    public List<StoredResource> storedResources() {
+        return map(tables.resources().findAllOrdered(), ResourceRow::toStoredResource);
+    }
+
+    @Override
     public List<Observer> observers() {
         return PostgresObserverRegistry.observers(jdbc, now, observerTtl);
     }
@@ -244,7 +250,10 @@ class PostgresView implements StateView {
         List<JournalEvent> events = map(
                 tables.journal().findByRevisionGreaterThanOrderByRevision(known.value(), Limit.of(limit)),
                 JournalRow::toEvent);
-        boolean complete = !events.isEmpty() && events.getFirst().revision().equals(known.next());
+        // An import skips revisions. Only a prefix is pruned, so nothing is missing after an event that still exists.
+        boolean complete = !events.isEmpty()
+                && (events.getFirst().revision().equals(known.next())
+                        || find(JournalRow.class, known.value()).isPresent());
         return complete ? Optional.of(events) : Optional.empty();
     }
 

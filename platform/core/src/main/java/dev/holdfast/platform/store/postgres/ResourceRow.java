@@ -1,5 +1,8 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.store.StoredResource;
+import tools.jackson.databind.JsonNode;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ResourceType;
@@ -64,6 +67,18 @@ class ResourceRow {
         return ColumnCodec.read(document, type.javaType());
     }
 
+    StoredResource toStoredResource() {
+        return new StoredResource(
+                new ResourceType.Id(id.kind(), id.name()),
+                Optional.ofNullable(cluster).map(ClusterId::new),
+                Optional.ofNullable(region).map(RegionId::new),
+                parentKind == null || parentKey == null
+                        ? Optional.empty()
+                        : Optional.of(new ResourceType.Id(parentKind, parentKey)),
+                ColumnCodec.read(document, JsonNode.class),
+                new Revision(version));
+    }
+
     @Embeddable
     record Key(String kind, @Column(name = "key") String name) {
 
@@ -76,6 +91,9 @@ class ResourceRow {
 
         @Query("select r from ResourceRow r where r.id.kind = :kind and r.id.name >= :lower and r.id.name < :upper")
         List<ResourceRow> findRange(String kind, String lower, String upper, Sort sort, Limit limit);
+
+        @Query("select r from ResourceRow r order by r.id.kind, r.id.name")
+        List<ResourceRow> findAllOrdered();
 
         /** Clears the persistence context, because the database also deletes the resources that this one owns. */
         @Modifying(clearAutomatically = true)

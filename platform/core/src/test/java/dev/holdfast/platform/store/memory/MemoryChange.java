@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store.memory;
 
-import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -37,12 +37,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.MDC;
 import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A transaction on a private copy of the in-memory tables. Enforces the same constraints as the real store. */
 final class MemoryChange extends MemoryView implements StateChange {
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
 
     private final Revision before;
 
@@ -237,14 +235,38 @@ final class MemoryChange extends MemoryView implements StateChange {
                 JSON.readValue(JSON.writeValueAsString(next), type.javaType()),
                 type.cluster().apply(next),
                 type.region().apply(next),
-                type.parent().apply(next));
+                type.parent().apply(next),
+                revision());
+        requireOwners(id, stored);
+        tables().resources.put(id, stored);
+        return next;
+    }
+
+    @Override
+    public void beginImport(Revision skipTo) {
+        requireRecorded();
+        if (skipTo.isAfter(revision())) {
+            tables().revision = skipTo;
+        }
+    }
+
+    @Override
+    public void insertResources(Collection<StoredResource> resources) {
+        requireRecorded();
+        for (StoredResource resource : resources) {
+            Tables.Resource stored = new Tables.Resource(
+                    resource.document(), resource.cluster(), resource.region(), resource.parent(), resource.version());
+            require(tables().resources.put(resource.id(), stored) == null, resource.id() + " already exists");
+        }
+        tables().resources.forEach(this::requireOwners);
+    }
+
+    private void requireOwners(ResourceType.Id id, Tables.Resource stored) {
         require(
                 stored.cluster().stream().allMatch(tables().clusters::containsKey)
                         && stored.region().stream().allMatch(tables().regions::containsKey)
                         && stored.parent().stream().allMatch(tables().resources::containsKey),
                 "an owner of " + id + " does not exist");
-        tables().resources.put(id, stored);
-        return next;
     }
 
     @Override

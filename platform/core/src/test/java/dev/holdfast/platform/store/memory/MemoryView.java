@@ -1,5 +1,10 @@
 package dev.holdfast.platform.store.memory;
 
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.platform.store.StoredResource;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.model.health.NodeHealth;
@@ -39,6 +44,8 @@ import java.util.stream.Stream;
 
 /** A view of the in-memory tables, valid until {@link #close}. */
 class MemoryView implements StateView, AutoCloseable {
+
+    static final JsonMapper JSON = HoldfastJson.jsonMapper();
 
     private final Tables tables;
     private final Instant now;
@@ -178,7 +185,7 @@ class MemoryView implements StateView, AutoCloseable {
     @Override
     public <T> Optional<T> resource(ResourceType<T> type, Object... key) {
         return Optional.ofNullable(tables().resources.get(type.id(key)))
-                .map(stored -> type.javaType().cast(stored.value()));
+                .map(stored -> toResource(type, stored));
     }
 
     @Override
@@ -189,8 +196,28 @@ class MemoryView implements StateView, AutoCloseable {
                 .filter(id -> id.key().compareTo(query.from()) >= 0 && id.key().compareTo(query.to()) < 0)
                 .sorted(Comparator.comparing(ResourceType.Id::key, order))
                 .limit(query.limit())
-                .map(id -> type.javaType()
-                        .cast(requireNonNull(tables().resources.get(id)).value()))
+                .map(id -> toResource(type, requireNonNull(tables().resources.get(id))))
+                .toList();
+    }
+
+    private static <T> T toResource(ResourceType<T> type, Tables.Resource stored) {
+        return stored.value() instanceof JsonNode document
+                ? JSON.treeToValue(document, type.javaType())
+                : type.javaType().cast(stored.value());
+    }
+
+    @Override
+    public List<StoredResource> storedResources() {
+        return tables().resources.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(
+                        Comparator.comparing(ResourceType.Id::kind).thenComparing(ResourceType.Id::key)))
+                .map(entry -> new StoredResource(
+                        entry.getKey(),
+                        entry.getValue().cluster(),
+                        entry.getValue().region(),
+                        entry.getValue().parent(),
+                        JSON.readTree(JSON.writeValueAsString(entry.getValue().value())),
+                        entry.getValue().version()))
                 .toList();
     }
 
@@ -243,7 +270,8 @@ class MemoryView implements StateView, AutoCloseable {
         List<JournalEvent> events = tables().journal.tailMap(known, false).values().stream()
                 .limit(limit)
                 .toList();
-        boolean complete = !events.isEmpty() && events.getFirst().revision().equals(known.next());
+        boolean complete = !events.isEmpty()
+                && (events.getFirst().revision().equals(known.next()) || tables().journal.containsKey(known));
         return complete ? Optional.of(events) : Optional.empty();
     }
 

@@ -69,8 +69,13 @@ final class Tables {
         }
     }
 
+    /** The value is an instance of the resource's type, or a {@code JsonNode} if it was imported. */
     record Resource(
-            Object value, Optional<ClusterId> cluster, Optional<RegionId> region, Optional<ResourceType.Id> parent) {}
+            Object value,
+            Optional<ClusterId> cluster,
+            Optional<RegionId> region,
+            Optional<ResourceType.Id> parent,
+            Revision version) {}
 
     record Observation(NodeOpinion opinion, Instant recordedAt) {}
 

@@ -1,0 +1,73 @@
+package dev.holdfast.platform.snapshot;
+
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.StoredResource;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import static java.util.Objects.requireNonNull;
+
+/**
+ * The durable state of the control plane at one revision, including secrets. It has no health, operations, leases,
+ * schedules, journal or failover progress, because none of these is valid later. See ADR 47.
+ *
+ * @param exportedAt the time on the store's clock
+ * @param primaries the primary of each active-passive cluster that had one; informational, because it may have changed
+ * @param pauses the clusters in which automatic failover or spare activation was paused
+ */
+public record ControlPlaneSnapshot(
+        Revision revision,
+        Instant exportedAt,
+        List<Region> regions,
+        List<Cluster> clusters,
+        List<Node> nodes,
+        Map<ClusterId, NodeId> primaries,
+        Map<ClusterId, ClusterPrimary.Pause> pauses,
+        Optional<ClusterPrimary.Pause> globalPause,
+        List<RoutingControl> routingControls,
+        List<StoredResource> resources) {
+
+    public ControlPlaneSnapshot {
+        requireNonNull(revision, "revision");
+        requireNonNull(exportedAt, "exportedAt");
+        regions = List.copyOf(regions);
+        clusters = List.copyOf(clusters);
+        nodes = List.copyOf(nodes);
+        primaries = Map.copyOf(primaries);
+        pauses = Map.copyOf(pauses);
+        routingControls = List.copyOf(routingControls);
+        resources = List.copyOf(resources);
+    }
+
+    public static ControlPlaneSnapshot of(StateView view) {
+        Map<ClusterId, NodeId> primaries = new HashMap<>();
+        Map<ClusterId, ClusterPrimary.Pause> pauses = new HashMap<>();
+        for (ClusterPrimary primary : view.primaries()) {
+            primaries.put(primary.cluster(), primary.record().primaryState().primary());
+            primary.paused().ifPresent(pause -> pauses.put(primary.cluster(), pause));
+        }
+        view.spares().forEach(spares -> spares.paused().ifPresent(pause -> pauses.put(spares.cluster(), pause)));
+        return new ControlPlaneSnapshot(
+                view.revision(),
+                view.now(),
+                view.regions(),
+                view.clusters(),
+                view.nodes(),
+                primaries,
+                pauses,
+                view.globalPause().map(GlobalPause::pause),
+                view.routingControls(),
+                view.storedResources());
+    }
+}
