@@ -29,6 +29,8 @@ tags:
   - {name: Routing controls, description: Turn traffic to a region on or off.}
   - {name: Safety rules, description: Restrict changes to routing controls.}
   - {name: Evacuations, description: "Move traffic and primaries out of a region, and fail back."}
+  - {name: DR plans, description: "Declare, assess and execute disaster recovery plans."}
+  - {name: Drills, description: Test DR plans and compare the results with their objectives.}
   - {name: Hosts, description: Register the machines that run application instances.}
   - {name: Applications, description: Declare where an application runs and how it scales.}
   - {name: Deployments, description: Roll releases out and back.}

@@ -19,6 +19,9 @@ setup:
     {"id": "pool-1", "region": "local", "zone": "a", "address": "127.0.0.1:8081"},
     {"id": "pool-2", "region": "local", "zone": "b", "address": "127.0.0.1:8082", "spare": true}]}
   restart: 'POST /api/v1/clusters/pool/rolling-restart?force=true {"nodes": ["pool-1"], "reason": "Kernel update"}'
+  plan: >-
+    PUT /api/v1/dr-plans/move-primary {"objectives": {"rto": "1m", "rpo": "0s"},
+    "steps": [{"id": "promote", "switchover": {"cluster": "db"}}]}
 
 # By operation ID. `path` overrides the examples in parameters.yaml.
 operations:
@@ -62,7 +65,7 @@ operations:
     body: {primary: SWITCHOVER, reason: Apply shared_buffers}
   startRollingRestart:
     body: {maxUnavailable: 1, reason: Kernel update}
-  confirmManualRestart:
+  confirmOperationStep:
     setup: [pool, restart]
     body: {node: pool-1}
 
@@ -163,3 +166,24 @@ operations:
   abortDeployment:
     setup: [host, cluster, application, deployment]
     body: {reason: Smoke tests failed}
+
+  scaleApplication:
+    setup: [cluster, application]
+    body: {nodes: 3}
+
+  putDrPlan:
+    body:
+      description: Move the primary of db to a standby.
+      objectives: {rto: 5m, rpo: 0s}
+      steps:
+        - {id: approve, approval: {message: Writes will pause briefly.}}
+        - {id: promote, switchover: {cluster: db}, retries: 1}
+        - {id: settle, wait: 10s}
+        - {id: notify, http: {url: "https://status.example.com/hooks/dr", skipInDrills: true}}
+      drills: {schedules: [{mode: DRY_RUN, cron: "0 6 * * *"}]}
+  executeDrPlan:
+    setup: [plan]
+    body: {reason: Storage of the primary is failing}
+  startDrill:
+    setup: [plan]
+    body: {plan: move-primary, mode: DRY_RUN, reason: Quarterly review}

@@ -5,6 +5,8 @@ path:
   applications: {description: Application ID., example: shop}
   clusters: {description: Cluster ID., example: sample}
   deployments: {description: "Deployment ID, returned when the deployment starts."}
+  dr-plans: {description: DR plan ID., example: move-primary}
+  drills: {description: "Drill ID, returned when the drill starts."}
   evacuations: {description: "Evacuation ID, returned when the evacuation starts."}
   failovers: {description: "Failover ID, from the list of failovers."}
   hosts: {description: Host ID., example: host-1}

@@ -63,6 +63,9 @@ AgentReportSender:
   since: LSN at which that quorum took effect.
   flushed: Flush LSN of each connected standby, by node ID.
 
+ApplicationScale:
+  nodes: Number of instances, or their minimum if the region is autoscaled.
+
 ApplicationSettings:
   regions: Settings for each region in which the application runs, by region ID.
   rollout: Default rollout plan for deployments.
@@ -161,6 +164,7 @@ CommandResponse:
 ConfirmRequest:
   node: >-
     Node that was restarted. Required if several are waiting; recommended so that a retry cannot confirm the next node.
+  step: ID of the waiting step, such as an approval of a DR plan. An alternative to `node`.
 
 ConsistencyCheck:
   name: Name, unique within the cluster.
@@ -229,11 +233,140 @@ DnsCheck:
   name: Fully qualified name to query.
   recordType: Record type that the response must contain. Defaults to `A`.
 
+DrPlanDeclaration:
+  description: What the plan recovers from.
+  objectives: Targets that drills are measured against.
+  steps: Steps of the recovery.
+  drills: Limits and schedules of drills.
+
+DrPlanDeclarationObjectives:
+  rto: Recovery time objective, which is how long the plan may take.
+  rpo: Recovery point objective, which is the period of acknowledged writes that may be lost.
+  backupAge: Age of the newest backup above which a restore step is at risk. Defaults to `48h`.
+
+DrPlanReadiness:
+  status: Worst status of the checks. `UNKNOWN` means that a query failed.
+  assessedAt: Time of the assessment.
+  checks: Checks of the steps. Waits, approvals and HTTP calls have none.
+
+DrPlanReadinessCheck:
+  step: Step ID.
+  type: What was checked.
+  status: Result of the check.
+  detail: Evidence for the result.
+
+DrPlanView:
+  id: DR plan ID.
+  declaration: Declared plan, with masked secrets.
+  readiness: Status at the last periodic assessment. Absent until this version has been assessed.
+  version: Revision of the last change to this resource.
+
+DrStep:
+  id: Step ID, unique within the plan. Set exactly one of the fields from `switchover` to `approval` with it.
+  dependsOn: IDs of the steps that must succeed first. Defaults to the preceding step.
+  timeout: Limit for one attempt. The default depends on the kind of step.
+  retries: How often a failed attempt is repeated. Defaults to 0.
+  switchover: Moves a healthy primary without data loss.
+  failover: Replaces a primary regardless of its health.
+  evacuation: Evacuates a region, or waits for its evacuation in progress.
+  routingControl: Sets a routing control.
+  scale: Scales an application in one region, and waits until that many nodes are healthy.
+  restore: Restores a cluster from a backup. Drills restore into a scratch instance instead.
+  http: Sends a POST request at least once, always with the same `Idempotency-Key`, and expects a 2xx status.
+  wait: Waits for this duration, at most `24h`.
+  approval: Waits until an operator confirms the step.
+
+DrStepApproval:
+  message: What the operator should check or decide.
+
+DrStepEvacuation:
+  region: Region to evacuate.
+  stages: Cumulative percentage of traffic moved after each stage, ending at 100. Defaults to 10, 25, 50, 100.
+  hold: How long each stage must be healthy. Defaults to `1m`.
+  movePrimaries: Whether primaries are switched over to other regions. Defaults to `true`.
+
+DrStepHttpCall:
+  url: HTTP or HTTPS URL without user, password or query.
+  body: JSON object to send. Defaults to one with the fields `plan`, `step`, `operation` and `drill`.
+  authorization: Value of the `Authorization` header. Shown as `***`; send `***` to retain it.
+  skipInDrills: Whether live drills omit the call. Defaults to `false`.
+
+DrStepPromotion:
+  cluster: Active-passive cluster whose primary is replaced.
+  target: Node to promote. The step does nothing if it is already the primary. Defaults to the best standby.
+  region: Region in which the primary must be. An alternative to `target`.
+  allowDataLoss: Whether a failover may lose acknowledged writes. Ignored in drills. Defaults to `false`.
+
+DrStepRestore:
+  cluster: Cluster that receives the data.
+  source: Declared cluster whose backups are read. Defaults to `cluster`.
+  target: Point to restore to. Defaults to the end of the archive.
+  node: Node that restores the data and becomes the primary.
+  confirm: Must repeat `cluster` if existing data is replaced.
+
+DrStepRouting:
+  control: Routing control of a region, or of a cluster in a region.
+  state: State to set.
+  share: Percentage of its normal traffic that a region receives while it is on. Defaults to 100.
+
+DrStepScale:
+  application: Application ID.
+  region: Region in which the application is declared.
+  nodes: Number of instances, or their minimum if the region is autoscaled.
+
 Drift:
   detectedAt: Time of the first detection, by the agent's clock.
   description: What was found, and what the agent did about it.
   weakensDurability: Whether the primary could acknowledge commits that the synchronous quorum did not have.
   ongoing: Whether it was seen within the last 10 seconds.
+
+DrillReport:
+  id: Drill ID, which is also the ID of its operation.
+  plan: DR plan ID.
+  planVersion: Version of the plan that was drilled.
+  mode: How much of the plan was carried out.
+  state: How the drill ended, regardless of the objectives. `ABORTED` means that a safety check stopped a live drill.
+  startedBy: User or schedule that started it.
+  reason: Reason that was given.
+  startedAt: Start time.
+  endedAt: End time. Absent until it has ended.
+  outcome: Human-readable result.
+  rto: Recovery time objective and its measurement.
+  rpo: Recovery point objective and its measurement.
+  steps: Steps of the plan, and the safety checks and rollback of a live drill.
+  notes: What a live drill has left changed.
+  version: Revision of the last change to this resource.
+
+DrillReportMeasurement:
+  objective: Declared limit.
+  measured: Measured value; a lower bound if only a part was measured. Absent if nothing was.
+  verdict: Comparison with the objective. `MET` requires that every relevant step was measured.
+  detail: What was and was not measured.
+
+DrillReportStep:
+  id: Step ID.
+  kind: Action, such as `switchover`, or `check` if the step was not carried out.
+  state: State of the step.
+  startedAt: Start of its last attempt.
+  endedAt: End of its last attempt.
+  detail: Human-readable progress or result.
+
+DrillRequest:
+  plan: DR plan ID.
+  mode: >-
+    `DRY_RUN` only checks the steps, `SCRATCH` also restores into scratch instances, and `LIVE` also carries out the
+    other steps on the real system.
+  reason: Reason, recorded in the report and the journal.
+
+DrillSettings:
+  maxErrorPercent: Percentage of errors in a cluster's responses above which a live drill aborts. Defaults to 5.
+  hold: How long a live drill watches the recovered system before it undoes its changes. Defaults to `30s`.
+  schedules: When drills start; at most one schedule per mode.
+
+DrillSettingsSchedule:
+  mode: Mode of the drills.
+  cron: Cron expression, such as `0 6 * * *`.
+  timeZone: IANA time zone of the expression. Defaults to `UTC`.
 
 Ejection:
   consecutiveFailures: >-
@@ -288,6 +421,9 @@ EvacuationView:
   startedAt: Start time.
   endedAt: End time. Absent until it has ended.
   version: Revision of the last change to this resource.
+
+ExecutionRequest:
+  reason: Reason, recorded in the journal. Required if the plan has a restore step or allows data loss.
 
 ExplanationView:
   primary: Stored primary state. Absent before bootstrap.
@@ -769,6 +905,7 @@ OperationPlanViewPlannedStep:
 
 OperationView:
   id: Operation ID.
+  subject: Kind and name of the resource that it acts on, such as `cluster/shop` or `dr-plan/lose-eu`.
   type: Operation type, such as `DRAIN`, `MAINTENANCE`, `ENABLE`, `RESTART` or `ROLLING_RESTART`.
   cluster: Cluster ID. Absent if the operation does not act on a cluster.
   node: Target node. Absent for an operation on a cluster.
@@ -784,6 +921,8 @@ OperationView:
   version: Revision of the last change to this resource.
 
 OperationViewStep:
+  id: Step ID, unique within the operation.
+  awaitingApproval: Whether the step waits for a confirmation.
   kind: Action, such as `drain`.
   node: Target node, if any.
   state: Current state of the step.

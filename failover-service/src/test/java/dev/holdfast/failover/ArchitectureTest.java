@@ -29,6 +29,25 @@ class ArchitectureTest {
                     "dev.holdfast.failover.maintenance.decision..");
 
     @ArchTest
+    static final ArchRule planAndDrillDecisionsHaveNoSideEffects = classes()
+            .that()
+            .resideInAnyPackage("dev.holdfast.failover.drplan.decision", "dev.holdfast.failover.drill.decision")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..",
+                    "org.jspecify..",
+                    "..jackson..",
+                    // The result type of CronSchedules.
+                    "org.springframework.scheduling.support",
+                    "dev.holdfast.api..",
+                    "dev.holdfast.platform.operation",
+                    "dev.holdfast.platform.store..",
+                    "dev.holdfast..model..",
+                    "dev.holdfast.failover.drplan.decision",
+                    "dev.holdfast.failover.drill.decision");
+
+    @ArchTest
     static final ArchRule promotionDecisionsHaveNoSideEffects = classes()
             .that()
             .resideInAPackage("dev.holdfast.failover.promotion..")

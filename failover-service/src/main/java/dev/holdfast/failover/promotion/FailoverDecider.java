@@ -362,7 +362,7 @@ public final class FailoverDecider {
                         .filter(failover -> failover.formerPrimary().equals(node))
                         .isPresent());
         if (!mayLose) {
-            return "no acknowledged write";
+            return FailoverEvent.NO_DATA_LOSS;
         }
         List<String> risks = after.record().drift().durabilityRisks();
         if (!risks.isEmpty()) {

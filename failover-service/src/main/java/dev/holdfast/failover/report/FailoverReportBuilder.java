@@ -1,5 +1,6 @@
 package dev.holdfast.failover.report;
 
+import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.report.FailoverReport.Phase;
 import dev.holdfast.failover.report.FailoverReport.State;
@@ -54,8 +55,6 @@ final class FailoverReportBuilder {
             EventType.FORMER_PRIMARY_REJOINED,
             EventType.CONSISTENCY_CHECKED,
             EventType.CONSISTENCY_CHECK_FAILED);
-
-    private static final String NO_DATA_LOSS = "no acknowledged write";
 
     private FailoverReportBuilder() {}
 
@@ -245,7 +244,7 @@ final class FailoverReportBuilder {
                 .distinct()
                 .toList();
         List<String> losses =
-                summaries.stream().filter(loss -> !loss.equals(NO_DATA_LOSS)).toList();
+                summaries.stream().filter(loss -> !loss.equals(FailoverEvent.NO_DATA_LOSS)).toList();
         return losses.isEmpty() ? summaries.stream().findFirst() : Optional.of(String.join("; ", losses));
     }
 

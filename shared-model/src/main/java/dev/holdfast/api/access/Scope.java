@@ -24,7 +24,17 @@ public enum Scope {
             "PUT /api/v1/nodes/*/admin-state",
             "POST /api/v1/nodes/*/probe",
             "GET /api/v1/clusters/*/replication",
-            "POST /api/v1/clusters/*/switchover"),
+            "POST /api/v1/clusters/*/switchover",
+            // The steps of DR plans.
+            "GET /api/v1/regions/*/health",
+            "PUT /api/v1/routing-controls/*",
+            "PUT /api/v1/routing-controls/*/*",
+            "POST /api/v1/regions/*/evacuations",
+            "GET /api/v1/evacuations/*",
+            "POST /api/v1/evacuations/*/abort",
+            "POST /api/v1/evacuations/*/failback",
+            "GET /api/v1/applications/*/regions/*/scale",
+            "PUT /api/v1/applications/*/regions/*/scale"),
     /** Calls from a gateway to the control services. */
     GATEWAY("GET /api/v1/routing-feed", "POST /api/v1/nodes/*/hints"),
     /** Calls from the agent of a primary that is shutting down. */

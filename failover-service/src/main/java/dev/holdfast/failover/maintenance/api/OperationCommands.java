@@ -44,6 +44,11 @@ public final class OperationCommands {
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
     }
 
+    /** Starts an operation of any type with a new ID. */
+    public Operation start(StateChange change, OperationDefinition definition, String caller) {
+        return Operations.start(change, new OperationId(ids.get()), definition, Optional.empty(), caller);
+    }
+
     /** Starts the operation. A reconciler picks it up as soon as the transaction commits. */
     public Operation start(StateChange change, ClusterId cluster, OperationSpec spec, String caller) {
         ClusterSnapshot snapshot = change.clusterSnapshot(cluster)
@@ -62,7 +67,7 @@ public final class OperationCommands {
                         locks,
                         spec.parameters().asMap(),
                         ready.steps());
-                yield Operations.start(change, new OperationId(ids.get()), definition, Optional.empty(), caller);
+                yield start(change, definition, caller);
             }
         };
     }

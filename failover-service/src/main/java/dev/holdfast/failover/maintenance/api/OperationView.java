@@ -20,12 +20,14 @@ import java.util.Optional;
 /**
  * The API representation of an operation.
  *
+ * @param subject the kind and name of the resource that it acts on, such as {@code cluster/shop}
  * @param progressPercent the percentage of completed steps
  * @param cancellable whether a cancellation request would currently be accepted
  */
 public record OperationView(
         OperationId id,
         String type,
+        String subject,
         Optional<ClusterId> cluster,
         Optional<NodeId> node,
         OperationState state,
@@ -41,9 +43,11 @@ public record OperationView(
 
     /** One step of an operation. */
     public record Step(
+            String id,
             String kind,
             Optional<NodeId> node,
             StepState state,
+            boolean awaitingApproval,
             Optional<Instant> startedAt,
             Optional<Instant> endedAt,
             String detail) {}
@@ -58,6 +62,7 @@ public record OperationView(
         return new OperationView(
                 operation.id(),
                 operation.type(),
+                operation.subject().kind() + "/" + operation.subject().name(),
                 operation.subject().cluster(),
                 operation.subject().node(),
                 operation.state(),
@@ -66,9 +71,11 @@ public record OperationView(
                 operation.parameters(),
                 operation.steps().stream()
                         .map(step -> new Step(
+                                step.id(),
                                 step.kind(),
                                 step.node(),
                                 step.state(),
+                                step.awaitingApproval(),
                                 step.startedAt(),
                                 step.endedAt(),
                                 step.detail()))

@@ -77,7 +77,7 @@ class OperationsController {
     @PostMapping("/{id}/cancel")
     @Operation(operationId = "cancelOperation", summary = "Cancel an operation", description = """
             A draining node is enabled again, and a restarting node is returned to service first. No further nodes \
-            are changed.""")
+            are changed. A DR plan starts no further steps, and a live drill undoes its changes.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> cancel(@PathVariable OperationId id, WriteRequest request) {
         String caller = Caller.current().name();
@@ -86,16 +86,19 @@ class OperationsController {
 
     @PostMapping("/{id}/confirm")
     @Operation(
-            operationId = "confirmManualRestart",
-            summary = "Confirm a manual restart",
-            description = "A rolling restart without a restart hook waits for this after each node.")
+            operationId = "confirmOperationStep",
+            summary = "Confirm a waiting step",
+            description = "Approves a step of a DR plan, or confirms a restart if the cluster has no restart hook.")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> confirm(
             @PathVariable OperationId id,
             @Valid @RequestBody(required = false) @Nullable ConfirmRequest body,
             WriteRequest request) {
         ConfirmRequest confirmed = body == null ? ConfirmRequest.EMPTY : body;
-        Optional<String> step = confirmed.node().map(StepKind.RESTART::stepId);
+        if (confirmed.node().isPresent() && confirmed.step().isPresent()) {
+            throw ProblemException.ofField(ProblemCode.VALIDATION_FAILED, "step", "must not be set together with node");
+        }
+        Optional<String> step = confirmed.node().map(StepKind.RESTART::stepId).or(confirmed::step);
         String caller = Caller.current().name();
         return apply(request, confirmed, id, change -> Operations.confirm(change, id, step, caller));
     }

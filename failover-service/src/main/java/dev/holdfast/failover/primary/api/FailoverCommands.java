@@ -317,7 +317,8 @@ public final class FailoverCommands {
         return Outcome.accepted(change.put(stored.withPaused(Optional.empty())));
     }
 
-    ReplicationView queryReplication(ClusterId cluster) {
+    /** Queries the agents of a PostgreSQL cluster for its replication lag. Call it outside of store transactions. */
+    public ReplicationView queryReplication(ClusterId cluster) {
         StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
             ClusterSnapshot snapshot = requirePostgresCluster(view, cluster);
@@ -354,7 +355,8 @@ public final class FailoverCommands {
         return flushed;
     }
 
-    FailoverReadiness assessReadiness(ClusterId cluster) {
+    /** Queries the agents and assesses a failover. Call it outside of store transactions. */
+    public FailoverReadiness assessReadiness(ClusterId cluster) {
         StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
             ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);

@@ -135,6 +135,11 @@ public final class OperationDecider<A> {
     }
 
     private boolean advanceRunning(OperationStep step, StepHandler<A> handler) {
+        OperationStep checkpointed = step.withParameters(handler.checkpoint());
+        if (!checkpointed.equals(step)) {
+            run(checkpointed, handler);
+            return true;
+        }
         Optional<StepResult> result = handler.child().isPresent()
                 ? evaluateChild(step, handler)
                 : handler.evaluate()
@@ -151,7 +156,7 @@ public final class OperationDecider<A> {
     }
 
     private Optional<StepResult> evaluateChild(OperationStep step, StepHandler<A> handler) {
-        OperationId id = OperationId.derivedFrom(input.operation().id() + "/" + step.id() + "/" + step.attempts());
+        OperationId id = graph.childId(step);
         Optional<StepResult> interruption =
                 skipIfStopping(step, handler).or(() -> failIfOverdue(step, handler, handler.timeout()));
         Operation child = input.operations().apply(id).orElse(null);

@@ -26,6 +26,11 @@ public record OperationDefinition(
     public OperationDefinition {
         locks = List.copyOf(locks);
         parameters = Map.copyOf(parameters);
+        steps = inDependencyOrder(steps);
+    }
+
+    /** Sorts and validates steps as the constructor does. */
+    public static List<OperationStep> inDependencyOrder(List<OperationStep> steps) {
         Map<String, OperationStep> byId = new HashMap<>();
         for (OperationStep step : steps) {
             if (byId.put(step.id(), step) != null) {
@@ -34,7 +39,7 @@ public record OperationDefinition(
         }
         Map<String, OperationStep> sorted = new LinkedHashMap<>();
         steps.forEach(step -> visit(step, byId, new ArrayList<>(), sorted));
-        steps = List.copyOf(sorted.values());
+        return List.copyOf(sorted.values());
     }
 
     private static void visit(

@@ -167,7 +167,15 @@ public final class OperationEngine implements Reconciler<OperationId> {
                 .forEach(child -> cancelChild(change, child.id()));
         Operation ended = operation.ended(OperationState.FAILED, change.now(), outcome.strip());
         change.record(OperationJournal.stateChanged(ended, options.service()));
-        return change.put(ended);
+        Operation stored = change.put(ended);
+        try {
+            newHandler(operation).onEnd(change, stored);
+        } catch (StoreException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            log.warn("Cannot store the results of operation {}", id, e);
+        }
+        return stored;
     }
 
     private Optional<Operation> cancelChild(StateChange change, OperationId child) {
@@ -214,7 +222,10 @@ public final class OperationEngine implements Reconciler<OperationId> {
                 OperationDecision<A> decision = context.commit(
                         store.read(this::decide), OperationDecision::hasChanges, this::decide, (change, next) -> {
                             next.journal().forEach(change::record);
-                            change.put(next.operation());
+                            Operation stored = change.put(next.operation());
+                            if (stored.state().isFinal()) {
+                                handler.onEnd(change, stored);
+                            }
                         });
                 decision.journal().forEach(entry -> log.info("operation {}: {}", id, entry.message()));
                 decision.endedAttempts().forEach(OperationEngine.this::recordAttempt);

@@ -1,5 +1,7 @@
 package dev.holdfast.platform.operation;
 
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.StateView;
 import java.time.Instant;
 
@@ -20,4 +22,10 @@ public interface OperationHandler<A> {
      * @param now the time of the decision, by the store's clock
      */
     void start(A action, Instant now);
+
+    /**
+     * Stores the results of the operation in the transaction that ends it, also if it is aborted. Must not block or
+     * have other effects.
+     */
+    default void onEnd(StateChange change, Operation ended) {}
 }

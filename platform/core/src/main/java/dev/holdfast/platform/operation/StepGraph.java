@@ -1,5 +1,6 @@
 package dev.holdfast.platform.operation;
 
+import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationStep;
@@ -43,6 +44,11 @@ public final class StepGraph {
     /** Returns whether the operation is stopping early, because it was canceled or a step failed. */
     public boolean isStopping() {
         return failed || operation.state() == OperationState.CANCELLING;
+    }
+
+    /** Returns the ID of the child operation of the step's latest attempt, whether or not it exists. */
+    public OperationId childId(OperationStep step) {
+        return OperationId.derivedFrom(operation.id() + "/" + step.id() + "/" + step.attempts());
     }
 
     boolean dependenciesFinished(OperationStep step) {

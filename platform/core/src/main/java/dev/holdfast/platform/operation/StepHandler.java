@@ -1,5 +1,6 @@
 package dev.holdfast.platform.operation;
 
+import java.util.Map;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
@@ -27,6 +28,15 @@ public interface StepHandler<A> {
     /** Returns the action of the running step. It is repeated on every tick and replica, so it must be idempotent. */
     default Optional<A> action() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns values to add to the parameters of the running step, such as the state that it is about to replace. They
+     * are committed before the action starts and before the step ends, so they survive a takeover. They must not
+     * change once the step has them, unless the observed state changes. API readers can see them.
+     */
+    default Map<String, String> checkpoint() {
+        return Map.of();
     }
 
     /** Returns the status of the running step. */

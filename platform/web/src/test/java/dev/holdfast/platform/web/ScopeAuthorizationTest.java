@@ -133,7 +133,16 @@ class ScopeAuthorizationTest {
                         "PUT /api/v1/nodes/x/admin-state",
                         "POST /api/v1/nodes/x/probe",
                         "GET /api/v1/clusters/x/replication",
-                        "POST /api/v1/clusters/x/switchover");
+                        "POST /api/v1/clusters/x/switchover",
+                        "GET /api/v1/regions/x/health",
+                        "PUT /api/v1/routing-controls/x",
+                        "PUT /api/v1/routing-controls/x/x",
+                        "POST /api/v1/regions/x/evacuations",
+                        "GET /api/v1/evacuations/x",
+                        "POST /api/v1/evacuations/x/abort",
+                        "POST /api/v1/evacuations/x/failback",
+                        "GET /api/v1/applications/x/regions/x/scale",
+                        "PUT /api/v1/applications/x/regions/x/scale");
             case GATEWAY -> List.of("GET /api/v1/routing-feed", "POST /api/v1/nodes/x/hints");
             case AGENT -> List.of("GET /api/v1/clusters/x/primary", "POST /api/v1/clusters/x/switchover");
             case GATEWAY_STATS ->

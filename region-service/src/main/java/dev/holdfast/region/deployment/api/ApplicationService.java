@@ -1,5 +1,9 @@
 package dev.holdfast.region.deployment.api;
 
+import dev.holdfast.api.ApplicationScale;
+import dev.holdfast.api.VersionTag;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.deployment.model.Scaling;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.ClusterId;
@@ -76,6 +80,31 @@ final class ApplicationService {
         Application stored =
                 existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired));
         return ResourceResponses.createdOrUpdated(existing, toView(change, stored), stored.version());
+    }
+
+    static ApplicationScale scaleOf(Application application, RegionId region) {
+        ApplicationSettings.RegionSettings regional =
+                application.settings().regions().get(region);
+        if (regional == null) {
+            throw new ProblemException(
+                    ProblemCode.REGION_NOT_FOUND,
+                    "Application %s does not run in region %s; add the region to its declaration, with 0 nodes if needed."
+                            .formatted(application.cluster(), region));
+        }
+        return new ApplicationScale(regional.scaling().map(Scaling::min).orElse(regional.nodes()));
+    }
+
+    ResponseEntity<?> scale(
+            StateChange change, Preconditions preconditions, ClusterId id, RegionId region, ApplicationScale scale) {
+        Application application = require(change, id);
+        preconditions.require("application " + id, Optional.of(application.version()));
+        documents.validate(scale).throwIfAny();
+        if (!scaleOf(application, region).equals(scale)) {
+            declare(change, preconditions, id, application.settings().withMinimumNodes(region, scale.nodes()));
+        }
+        return ResponseEntity.ok()
+                .eTag(VersionTag.of(require(change, id).version()))
+                .body(scale);
     }
 
     private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {

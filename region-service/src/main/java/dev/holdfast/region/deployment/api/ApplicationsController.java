@@ -1,5 +1,7 @@
 package dev.holdfast.region.deployment.api;
 
+import dev.holdfast.api.ApplicationScale;
+import dev.holdfast.model.id.RegionId;
 import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
 import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
@@ -114,6 +116,30 @@ class ApplicationsController {
                 request,
                 Optional.of(declaration),
                 change -> service.declare(change, request.preconditions(), id, declaration));
+    }
+
+    @GetMapping("/{id}/regions/{region}/scale")
+    @Operation(operationId = "getApplicationScale", summary = "Get the instance count in a region")
+    ApplicationScale getScale(@PathVariable ClusterId id, @PathVariable RegionId region, HttpServletResponse response) {
+        Application application = store.read(view -> ApplicationService.require(view, id));
+        return ResourceResponses.withEtag(
+                response, application.version(), ApplicationService.scaleOf(application, region));
+    }
+
+    @PutMapping(path = "/{id}/regions/{region}/scale", consumes = JSON, produces = JSON)
+    @Operation(operationId = "scaleApplication", summary = "Set the instance count in a region", description = """
+            Changes `nodes` in the declaration of the application, or `scaling.min` if the region is autoscaled.""")
+    @ApiResponse(
+            responseCode = "200",
+            description = "The new count",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationScale.class)))
+    ResponseEntity<?> scale(
+            @PathVariable ClusterId id,
+            @PathVariable RegionId region,
+            @RequestBody ApplicationScale body,
+            WriteRequest request) {
+        return writes.execute(
+                request, Optional.of(body), change -> service.scale(change, request.preconditions(), id, region, body));
     }
 
     @DeleteMapping("/{id}")

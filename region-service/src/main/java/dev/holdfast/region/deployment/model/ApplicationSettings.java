@@ -95,4 +95,17 @@ public record ApplicationSettings(
                         .orElse(regional)));
         return new ApplicationSettings(scaled, rollout, stopTimeout);
     }
+
+    /** Returns a copy with this instance count in the region, or with this minimum if the region is autoscaled. */
+    public ApplicationSettings withMinimumNodes(RegionId region, int count) {
+        Map<RegionId, RegionSettings> scaled = new HashMap<>(regions);
+        scaled.computeIfPresent(
+                region,
+                (_, regional) -> new RegionSettings(
+                        regional.scaling().isPresent() ? regional.nodes() : Integer.valueOf(count),
+                        regional.environment(),
+                        regional.scaling().map(scaling -> scaling.withMin(count)),
+                        regional.resources()));
+        return new ApplicationSettings(scaled, rollout, stopTimeout);
+    }
 }

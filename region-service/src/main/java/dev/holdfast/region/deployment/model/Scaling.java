@@ -37,4 +37,8 @@ public record Scaling(
     public int clamp(int nodes) {
         return Math.clamp(nodes, min, Math.max(min, max));
     }
+
+    Scaling withMin(int newMin) {
+        return new Scaling(newMin, max, nodeRate, latency, cpu, stabilizationWindow);
+    }
 }

@@ -253,4 +253,25 @@ class WorkloadApiTest extends ApiTest {
         expectSuccess(delete("/api/v1/applications/shop"));
         assertThat(get("/api/v1/clusters/shop")).hasStatus(HttpStatus.OK);
     }
+
+    @Test
+    void scalesOneRegionOrItsAutoscalingMinimum() {
+        String scale = "/api/v1/applications/shop/regions/eu/scale";
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION));
+        String before = etag(get(scale));
+
+        expectSuccess(put(scale, "{\"nodes\": 5}").header("If-Match", before));
+
+        assertThat(body(get("/api/v1/applications/shop"))).contains("\"nodes\":5");
+        assertThat(put(scale, "{\"nodes\": 6}").header("If-Match", before)).hasStatus(412);
+        assertThat(put("/api/v1/applications/shop/regions/us/scale", "{\"nodes\": 1}")).hasStatus(404);
+
+        expectSuccess(put("/api/v1/applications/shop", """
+                {"regions": {"eu": {"nodes": 2, "scaling": {"max": 4, "nodeRate": 100}}}}"""));
+        expectSuccess(put(scale, "{\"nodes\": 3}"));
+
+        assertThat(body(get("/api/v1/applications/shop"))).contains("\"min\":3", "\"nodes\":2");
+        assertThat(body(get(scale))).isEqualTo("{\"nodes\":3}");
+        assertThat(put(scale, "{\"nodes\": 5}")).hasStatus(422);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.operation;
 
+import java.util.HashMap;
 import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -65,6 +66,25 @@ public record OperationStep(
                 state,
                 attempts,
                 false,
+                startedAt,
+                endedAt,
+                detail);
+    }
+
+    /** Returns a copy in which these parameters are added or replaced. */
+    public OperationStep withParameters(Map<String, ?> values) {
+        Map<String, Object> merged = new HashMap<>(parameters);
+        merged.putAll(values);
+        return new OperationStep(
+                id,
+                kind,
+                node,
+                merged,
+                dependsOn,
+                compensation,
+                state,
+                attempts,
+                awaitingApproval,
                 startedAt,
                 endedAt,
                 detail);

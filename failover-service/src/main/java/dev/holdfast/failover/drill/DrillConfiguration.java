@@ -1,0 +1,71 @@
+package dev.holdfast.failover.drill;
+
+import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.client.HttpClients;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.failover.drill.decision.DrillPlanner;
+import dev.holdfast.failover.drplan.CallRunner;
+import dev.holdfast.failover.drplan.PlanActions;
+import dev.holdfast.failover.drplan.PlanCache;
+import dev.holdfast.failover.drplan.ReadinessAssessor;
+import dev.holdfast.failover.drplan.decision.Restores;
+import dev.holdfast.failover.maintenance.OperationSettings;
+import dev.holdfast.platform.operation.OperationScheduler;
+import dev.holdfast.platform.operation.OperationTypes;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.client.RestClient;
+/** Configures the beans that run and schedule drills. */
+@Configuration(proxyBeanMethods = false)
+class DrillConfiguration {
+
+    private static final Duration LEASE = Duration.ofSeconds(15);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+    @Bean
+    DrillActions drillActions(
+            PlanActions plans,
+            ReadinessAssessor assessor,
+            RestClient.Builder builder,
+            OperationSettings settings,
+            ServiceDirectory services,
+            AccessSettings access) {
+        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
+        return new DrillActions(
+                plans,
+                assessor,
+                clients.clientsByAddress(
+                        RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()));
+    }
+
+    @Bean
+    OperationTypes drillOperationTypes(
+            DrillActions actions, Restores restores, ExecutorService operationCalls, OperationSettings settings) {
+        return new OperationTypes(Map.of(
+                DrillPlanner.TYPE,
+                operation -> new DrillHandler(
+                        operation, actions, restores, new CallRunner(operationCalls, settings.retryDelay()))));
+    }
+
+    @Bean
+    Controller<String> drillScheduleController(ReconcilerRuntime runtime, PlanCache plans) {
+        return runtime.newController(
+                new ControllerOptions("drill-schedules", 1, LEASE, RETRY_INTERVAL),
+                new OperationScheduler(runtime.store(), new DrillSchedules(plans)));
+    }
+
+    @Bean
+    Controller<String> drillMetricsController(ReconcilerRuntime runtime, PlanCache plans) {
+        return runtime.newController(
+                new ControllerOptions("drill-metrics", 1, LEASE, RETRY_INTERVAL),
+                new DrillMetrics(runtime.store(), plans, runtime.meters()));
+    }
+}

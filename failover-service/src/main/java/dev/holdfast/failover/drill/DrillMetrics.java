@@ -1,0 +1,110 @@
+package dev.holdfast.failover.drill;
+
+import dev.holdfast.failover.drill.decision.DrillReport;
+import dev.holdfast.failover.drplan.PlanCache;
+import dev.holdfast.failover.drplan.model.DrPlan;
+import dev.holdfast.failover.drplan.model.DrillMode;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.store.ClusterStateStore;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+/** Exports the last finished drill of each plan and mode. The values come from the store, so they survive restarts. */
+public final class DrillMetrics implements Reconciler<String> {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    private final ClusterStateStore store;
+    private final PlanCache plans;
+    private final MultiGauge ended;
+    private final MultiGauge passed;
+    private final MultiGauge rto;
+    private final MultiGauge rpo;
+
+    public DrillMetrics(ClusterStateStore store, PlanCache plans, MeterRegistry meters) {
+        this.store = store;
+        this.plans = plans;
+        this.ended = MultiGauge.builder("holdfast.drill.last.timestamp")
+                .description("When the last drill ended, since the Unix epoch")
+                .baseUnit("seconds")
+                .register(meters);
+        this.passed = MultiGauge.builder("holdfast.drill.last.passed")
+                .description("1 if the last drill succeeded and was not shown to miss an objective, otherwise 0")
+                .register(meters);
+        this.rto = MultiGauge.builder("holdfast.drill.last.rto")
+                .description("Recovery time that the last drill measured; NaN if its verdict is inconclusive")
+                .baseUnit("seconds")
+                .register(meters);
+        this.rpo = MultiGauge.builder("holdfast.drill.last.rpo")
+                .description("Data loss that the last drill measured; NaN if its verdict is inconclusive")
+                .baseUnit("seconds")
+                .register(meters);
+    }
+
+    @Override
+    public Set<String> keys() {
+        return plans.plans().isEmpty() ? Set.of() : Set.of("drills");
+    }
+
+    @Override
+    public Optional<String> leaseName(String key) {
+        return Optional.of("drill-metrics");
+    }
+
+    @Override
+    public Duration reconcile(String key, ReconcileContext context) {
+        List<DrillReport> latest = new ArrayList<>();
+        for (DrPlan plan : plans.plans()) {
+            Map<DrillMode, DrillReport> byMode = new EnumMap<>(DrillMode.class);
+            store.read(view -> DrillReports.storedOf(view, plan.id()))
+                    .forEach(report -> byMode.put(report.mode(), report));
+            latest.addAll(byMode.values());
+        }
+        export(latest);
+        return INTERVAL;
+    }
+
+    @Override
+    public void release(String key) {
+        export(List.of());
+    }
+
+    private void export(List<DrillReport> reports) {
+        export(ended, reports, report -> report.endedAt().orElseThrow().getEpochSecond());
+        export(passed, reports, report -> hasPassed(report) ? 1 : 0);
+        export(rto, reports, report -> seconds(report.rto()));
+        export(rpo, reports, report -> seconds(report.rpo()));
+    }
+
+    private static void export(MultiGauge gauge, List<DrillReport> reports, Function<DrillReport, Number> value) {
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        for (DrillReport report : reports) {
+            rows.add(MultiGauge.Row.of(
+                    Tags.of("plan", report.plan().value(), "mode", report.mode().name().toLowerCase(Locale.ROOT)),
+                    value.apply(report)));
+        }
+        gauge.register(rows, true);
+    }
+
+    private static boolean hasPassed(DrillReport report) {
+        return report.state() == DrillReport.State.SUCCEEDED
+                && report.rto().verdict() != DrillReport.Verdict.MISSED
+                && report.rpo().verdict() != DrillReport.Verdict.MISSED;
+    }
+
+    private static double seconds(DrillReport.Measurement measurement) {
+        return measurement.verdict() == DrillReport.Verdict.INCONCLUSIVE
+                ? Double.NaN
+                : measurement.measured().orElseThrow().toMillis() / 1000.0;
+    }
+}

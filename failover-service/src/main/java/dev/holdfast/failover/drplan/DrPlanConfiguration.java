@@ -1,0 +1,83 @@
+package dev.holdfast.failover.drplan;
+
+import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.openapi.OpenApiConfiguration;
+import dev.holdfast.client.HttpClients;
+import dev.holdfast.client.ServiceReplicas;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.failover.backup.BackupQueries;
+import dev.holdfast.failover.client.HookClientFactory;
+import dev.holdfast.failover.drplan.decision.PlanRun;
+import dev.holdfast.failover.drplan.decision.Restores;
+import dev.holdfast.failover.drplan.model.DrPlanId;
+import dev.holdfast.failover.maintenance.OperationSettings;
+import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.platform.operation.OperationTypes;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.client.RestClient;
+/** Configures the beans that execute and assess DR plans. */
+@Configuration(proxyBeanMethods = false)
+class DrPlanConfiguration {
+
+    static {
+        OpenApiConfiguration.registerId(DrPlanId.class, "lose-eu");
+    }
+
+    @Bean
+    PlanActions planActions(
+            ClusterStateStore store,
+            RestClient.Builder builder,
+            OperationSettings settings,
+            ServiceDirectory services,
+            AccessSettings access,
+            FailoverCommands failovers,
+            HookClientFactory hooks) {
+        ServiceReplicas<RegionServiceApi> regionService = new HttpClients(
+                        builder, settings.connectTimeout(), access.serviceToken())
+                .replicatedClient(RegionServiceApi.class, services.addresses(ServiceId.REGION), settings.callTimeout());
+        return new PlanActions(store, regionService, failovers::submit, hooks);
+    }
+
+    @Bean
+    Restores planRestores() {
+        return new BackupRestores();
+    }
+
+    @Bean
+    OperationTypes drPlanOperationTypes(
+            PlanActions actions, Restores restores, ExecutorService operationCalls, OperationSettings settings) {
+        return new OperationTypes(Map.of(
+                PlanRun.EXECUTION,
+                operation -> new ExecutionHandler(
+                        operation, actions, restores, new CallRunner(operationCalls, settings.retryDelay()))));
+    }
+
+    @Bean
+    ReadinessAssessor planReadinessAssessor(
+            ClusterStateStore store, FailoverCommands failovers, BackupQueries backups, PlanActions actions) {
+        return new ReadinessAssessor(store, failovers, backups::status, actions.regionService());
+    }
+
+    @Bean
+    PlanCache planCache(ClusterStateStore store, ClusterStateReplica replica) {
+        return new PlanCache(store, () -> replica.state().revision());
+    }
+
+    @Bean
+    Controller<ReadinessReconciler.Key> planReadinessController(
+            ReconcilerRuntime runtime, PlanCache plans, ReadinessAssessor assessor) {
+        return runtime.newController(
+                new ControllerOptions("dr-plans", 2, Duration.ofSeconds(15), Duration.ofSeconds(5)),
+                new ReadinessReconciler(runtime.store(), plans, assessor, runtime.meters()));
+    }
+}

@@ -1,0 +1,24 @@
+package dev.holdfast.failover.drplan.decision;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.holdfast.model.id.ClusterId;
+import java.util.List;
+import java.util.Optional;
+/**
+ * The part of region-service's {@code RegionHealthView} that plans use.
+ *
+ * @param failure why the region is considered failed
+ * @param impact the estimated effect of losing the region
+ * @param evacuation the ID of the evacuation in progress
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record RegionStatus(Optional<String> failure, Impact impact, Optional<String> evacuation) {
+
+    /**
+     * The load on the other regions without this one.
+     *
+     * @param utilization the highest of any cluster, in percent; empty if it is not measured
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Impact(Optional<Integer> utilization, List<ClusterId> overloaded) {}
+}

@@ -1,0 +1,69 @@
+package dev.holdfast.failover.drplan.model;
+
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.hook.RestartHook;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+import static java.util.Objects.requireNonNullElse;
+/** The steps that recover from a disaster, and the objectives that they must meet. */
+public record DrPlanDeclaration(
+        Optional<@Size(max = 1000) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+                description,
+        @NotNull @Valid Objectives objectives,
+        @NotEmpty @Size(max = 100) List<@NotNull @Valid DrStep> steps,
+        @Valid DrillSettings drills) {
+
+    /**
+     * The targets of a recovery.
+     *
+     * @param rto the recovery time objective: how long the plan may take
+     * @param rpo the recovery point objective: the period of acknowledged writes that may be lost
+     * @param backupAge the age of the newest backup above which a restore step is at risk; default 48 h
+     */
+    public record Objectives(
+            @NotNull @DurationMin(seconds = 1) @DurationMax(days = 30) Duration rto,
+            @NotNull @DurationMin(millis = 0) @DurationMax(days = 30) Duration rpo,
+            @DurationMin(seconds = 1) @DurationMax(days = 366) Duration backupAge) {
+
+        public Objectives {
+            backupAge = requireNonNullElse(backupAge, Duration.ofDays(2));
+        }
+    }
+
+    public DrPlanDeclaration {
+        drills = requireNonNullElse(drills, DrillSettings.DEFAULT);
+    }
+
+    public Optional<DrStep> step(String id) {
+        return steps.stream().filter(step -> step.id().equals(id)).findFirst();
+    }
+
+    /** Returns the IDs of the steps that must finish before this one: by default, the one that is listed before it. */
+    public List<String> dependenciesOf(DrStep step) {
+        int index = steps.indexOf(step);
+        return step.dependsOn()
+                .orElseGet(() ->
+                        index == 0 ? List.of() : List.of(steps.get(index - 1).id()));
+    }
+
+    /** Returns a copy in which {@code secrets} has replaced the authorization of each HTTP step that has one. */
+    public DrPlanDeclaration withSecrets(Function<DrStep, String> secrets) {
+        List<DrStep> replaced = steps.stream()
+                .map(step -> step.secret().isPresent() ? step.withSecret(secrets.apply(step)) : step)
+                .toList();
+        return new DrPlanDeclaration(description, objectives, replaced, drills);
+    }
+
+    public DrPlanDeclaration withMaskedSecrets() {
+        return withSecrets(_ -> RestartHook.MASKED);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.holdfast.failover.drplan.model;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+/**
+ * Whether a plan could be expected to succeed now.
+ *
+ * @param status the worst status of the checks
+ */
+public record DrPlanReadiness(Status status, Instant assessedAt, List<Check> checks) {
+
+    /** The result of a check, from best to worst. */
+    public enum Status {
+        READY,
+        /** The step can run, but might miss an objective or overload the system. */
+        AT_RISK,
+        /** The evidence could not be collected. */
+        UNKNOWN,
+        NOT_READY
+    }
+
+    /** What a check examines. */
+    public enum CheckType {
+        /** The resources that the step names exist. */
+        REFERENCES,
+        CAPACITY,
+        LAG,
+        BACKUP_AGE,
+        FAILOVER
+    }
+
+    /** The result of one check of one step. */
+    public record Check(String step, CheckType type, Status status, String detail) {}
+
+    public DrPlanReadiness {
+        checks = List.copyOf(checks);
+    }
+
+    public static DrPlanReadiness of(List<Check> checks, Instant now) {
+        Status worst = checks.stream()
+                .map(Check::status)
+                .max(Comparator.naturalOrder())
+                .orElse(Status.READY);
+        return new DrPlanReadiness(worst, now, checks);
+    }
+
+    /** Returns whether the same checks have the same statuses. Details contain measurements, and always differ. */
+    public boolean hasSameStatuses(DrPlanReadiness other) {
+        return statuses().equals(other.statuses());
+    }
+
+    private List<Check> statuses() {
+        return checks.stream()
+                .map(check -> new Check(check.step(), check.type(), check.status(), ""))
+                .toList();
+    }
+
+    /** Describes the checks that are not {@code READY}; empty if there are none. */
+    public String describeFindings() {
+        return checks.stream()
+                .filter(check -> check.status() != Status.READY)
+                .map(check -> "Step %s is %s: %s".formatted(check.step(), check.status(), check.detail()))
+                .collect(Collectors.joining(" "));
+    }
+}

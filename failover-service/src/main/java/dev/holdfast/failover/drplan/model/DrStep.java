@@ -1,0 +1,268 @@
+package dev.holdfast.failover.drplan.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.routing.RoutingControlId;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+import static java.util.Objects.requireNonNullElse;
+/**
+ * One step of a DR plan. Exactly one of the fields from {@code switchover} to {@code approval} is set.
+ *
+ * @param dependsOn the IDs of the steps that must succeed first; default: the preceding step
+ * @param timeout the limit for one attempt; the default depends on the kind
+ * @param retries how often a failed attempt is repeated; default 0
+ * @param delay declared as {@code wait}, which Java reserves
+ */
+public record DrStep(
+        @NotNull @Pattern(regexp = DnsLabel.PATTERN, message = "must be lower-case letters, digits and inner hyphens")
+        String id,
+
+        Optional<@Size(max = 100) List<@NotNull String>> dependsOn,
+        Optional<@DurationMin(seconds = 1) @DurationMax(days = 7) Duration> timeout,
+        @Min(0) @Max(10) Integer retries,
+        Optional<@Valid Promotion> switchover,
+        Optional<@Valid Promotion> failover,
+        Optional<@Valid Evacuation> evacuation,
+        Optional<@Valid Routing> routingControl,
+        Optional<@Valid Scale> scale,
+        Optional<@Valid Restore> restore,
+        Optional<@Valid HttpCall> http,
+        @JsonProperty("wait") Optional<Duration> delay,
+        Optional<@Valid Approval> approval) {
+
+    /** The kinds of steps. */
+    public enum Kind {
+        SWITCHOVER("switchover", 300),
+        FAILOVER("failover", 300),
+        EVACUATION("evacuation", 1_800),
+        ROUTING_CONTROL("routingControl", 60),
+        SCALE("scale", 600),
+        RESTORE("restore", 21_600),
+        HTTP("http", 60),
+        WAIT("wait", 60),
+        APPROVAL("approval", 3_600);
+
+        private final String field;
+        private final int timeoutSeconds;
+
+        Kind(String field, int timeoutSeconds) {
+            this.field = field;
+            this.timeoutSeconds = timeoutSeconds;
+        }
+
+        /** Returns the name of the field that declares a step of this kind. */
+        public String field() {
+            return field;
+        }
+    }
+
+    /**
+     * Replaces a primary. Without {@code target} and {@code region}, the best standby is promoted.
+     *
+     * @param allowDataLoss only for a failover, and ignored in drills; default false
+     */
+    public record Promotion(
+            @NotNull ClusterId cluster, Optional<NodeId> target, Optional<RegionId> region, Boolean allowDataLoss) {
+
+        public Promotion {
+            allowDataLoss = requireNonNullElse(allowDataLoss, false);
+        }
+
+        /** Returns whether the step names where the primary must be. */
+        public boolean hasDestination() {
+            return target.isPresent() || region.isPresent();
+        }
+
+        /** Returns whether the step accepts this node as the primary. */
+        public boolean accepts(NodeId node, RegionId nodeRegion) {
+            return target.map(node::equals).orElse(true)
+                    && region.map(nodeRegion::equals).orElse(true);
+        }
+
+        public String describeDestination() {
+            return target.map(NodeId::value)
+                    .or(() -> region.map(id -> "a standby in region " + id))
+                    .orElse("the best standby");
+        }
+    }
+
+    /** Evacuates a region. Omitted fields take the defaults of region-service. */
+    public record Evacuation(
+            @NotNull RegionId region,
+            Optional<@Size(min = 1, max = 20) List<@NotNull @Min(1) @Max(100) Integer>> stages,
+            Optional<@DurationMin(millis = 0) @DurationMax(days = 1) Duration> hold,
+            Optional<Boolean> movePrimaries) {}
+
+    /** Sets a routing control. */
+    public record Routing(
+            @NotNull RoutingControlId control,
+            @NotNull ControlState state,
+            Optional<@Min(1) @Max(100) Integer> share) {}
+
+    /** Sets the instance count of an application in a region, and waits until that many nodes are healthy. */
+    public record Scale(
+            @NotNull ClusterId application,
+            @NotNull RegionId region,
+            @NotNull @Min(0) @Max(1000) Integer nodes) {}
+
+    /**
+     * Restores a cluster from a backup.
+     *
+     * @param source the cluster whose repository is read; default: {@code cluster}
+     * @param target default: the end of the archive
+     * @param confirm must equal {@code cluster} to replace existing data
+     */
+    public record Restore(
+            @NotNull ClusterId cluster,
+            Optional<ClusterId> source,
+            @Valid RecoveryTarget target,
+            Optional<NodeId> node,
+            Optional<ClusterId> confirm) {
+
+        public Restore {
+            target = requireNonNullElse(target, RecoveryTarget.LATEST);
+        }
+
+        /** Returns the cluster whose backups are restored. */
+        public ClusterId origin() {
+            return source.orElse(cluster);
+        }
+    }
+
+    /**
+     * Sends a POST request.
+     *
+     * @param body the JSON document; default: one that identifies the plan and step
+     * @param authorization the value of the {@code Authorization} header; a secret
+     * @param skipInDrills whether live drills omit the call; default false
+     */
+    public record HttpCall(
+            @NotNull
+            @Size(max = 2048)
+            @Pattern(regexp = "https?://[\\x21-\\x7e]+", message = "must be an http or https URL")
+            String url,
+
+            Optional<@Size(max = 100) Map<String, @NotNull Object>> body,
+            Optional<
+                            @Size(max = 4096)
+                            @Pattern(regexp = RestartHook.CREDENTIAL, message = RestartHook.CREDENTIAL_MESSAGE) String>
+                    authorization,
+            Boolean skipInDrills) {
+
+        public HttpCall {
+            skipInDrills = requireNonNullElse(skipInDrills, false);
+        }
+
+        /** Omits the secret. */
+        @Override
+        public String toString() {
+            return "HttpCall[url=" + url + "]";
+        }
+    }
+
+    /** Waits until an operator confirms the step. */
+    public record Approval(
+            @NotBlank @Size(max = 1000) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE)
+            String message) {}
+
+    public DrStep {
+        retries = requireNonNullElse(retries, 0);
+    }
+
+    /** Returns the kinds whose fields are set. A valid step has exactly one. */
+    public List<Kind> declaredKinds() {
+        return Arrays.stream(Kind.values()).filter(this::declares).toList();
+    }
+
+    private boolean declares(Kind kind) {
+        return switch (kind) {
+            case SWITCHOVER -> switchover.isPresent();
+            case FAILOVER -> failover.isPresent();
+            case EVACUATION -> evacuation.isPresent();
+            case ROUTING_CONTROL -> routingControl.isPresent();
+            case SCALE -> scale.isPresent();
+            case RESTORE -> restore.isPresent();
+            case HTTP -> http.isPresent();
+            case WAIT -> delay.isPresent();
+            case APPROVAL -> approval.isPresent();
+        };
+    }
+
+    public Kind kind() {
+        return declaredKinds().getFirst();
+    }
+
+    public Optional<Promotion> promotion() {
+        return switchover.or(() -> failover);
+    }
+
+    /** Returns the limit for one attempt. */
+    public Duration effectiveTimeout() {
+        return timeout.orElseGet(() -> delay.orElse(Duration.ZERO).plusSeconds(kind().timeoutSeconds));
+    }
+
+    /** Returns whether the step may replace or lose acknowledged writes by its declaration. */
+    public boolean acceptsDataLoss() {
+        return failover.filter(Promotion::allowDataLoss).isPresent()
+                || restore.flatMap(Restore::confirm).isPresent();
+    }
+
+    /** Returns the cluster that the step names, if any. */
+    public Optional<ClusterId> cluster() {
+        return promotion()
+                .map(Promotion::cluster)
+                .or(() -> scale.map(Scale::application))
+                .or(() -> restore.map(Restore::origin))
+                .or(() -> routingControl.flatMap(routing -> routing.control().cluster()));
+    }
+
+    /** Returns the routing control that the step changes, directly or through an evacuation. */
+    public Optional<RoutingControlId> control() {
+        return routingControl
+                .map(Routing::control)
+                .or(() -> evacuation.map(declared -> RoutingControlId.of(declared.region())));
+    }
+
+    public Optional<String> secret() {
+        return http.flatMap(HttpCall::authorization);
+    }
+
+    DrStep withSecret(String secret) {
+        Optional<HttpCall> call =
+                http.map(old -> new HttpCall(old.url(), old.body(), Optional.of(secret), old.skipInDrills()));
+        return new DrStep(
+                id,
+                dependsOn,
+                timeout,
+                retries,
+                switchover,
+                failover,
+                evacuation,
+                routingControl,
+                scale,
+                restore,
+                call,
+                delay,
+                approval);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.holdfast.failover.drill.decision;
+
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+class ErrorWindowTest {
+
+    private static ErrorWindow sample(ErrorWindow window, int second, long responses, long errors) {
+        GatewayTrafficView.Forwarded counts = new GatewayTrafficView.Forwarded(
+                new ClusterId("shop"), new RegionId("eu"), responses, errors, Duration.ZERO);
+        return window.with(
+                Instant.EPOCH.plusSeconds(second),
+                Map.of("gateway", new GatewayTrafficView(false, Optional.empty(), List.of(counts), List.of())),
+                true);
+    }
+
+    private final ErrorWindow baseline = sample(ErrorWindow.EMPTY, 0, 1_000, 500);
+
+    @Test
+    void needsEnoughResponses() {
+        assertThat(sample(baseline, 1, 1_019, 519).violation(5)).isEmpty();
+        assertThat(sample(baseline, 1, 1_020, 520).violation(5)).isPresent();
+    }
+
+    @Test
+    void oldSuccessesDoNotHideNewErrors() {
+        ErrorWindow busy = sample(baseline, 1, 100_000, 500);
+
+        assertThat(sample(busy, 30, 100_020, 520).violation(5)).isEmpty();
+        assertThat(sample(busy, 31, 100_020, 520).violation(5)).isPresent();
+    }
+
+    @Test
+    void countsFromZeroAfterGatewayRestart() {
+        assertThat(sample(baseline, 1, 40, 10).violation(5).orElseThrow()).startsWith("10 of the last 40");
+    }
+}
