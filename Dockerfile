@@ -38,10 +38,11 @@ ENV BIND_ADDRESS=0.0.0.0
 USER 10001:10001
 ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "dev.holdfast.quickstart.node.SampleNode"]
 
-# node-agent with PostgreSQL. The bundled store and the setup jobs use this image too.
+# node-agent with PostgreSQL and pgBackRest. The bundled store and the setup jobs use this image too.
 FROM ${POSTGRES_IMAGE} AS node-agent
 COPY deploy/images/prepare-base /usr/local/sbin/
-RUN prepare-base
+# A base image that cannot install packages sets HOLDFAST_OMIT_PGBACKREST.
+RUN if [ -n "$HOLDFAST_OMIT_PGBACKREST" ]; then prepare-base; else prepare-base pgbackrest; fi
 COPY --from=jre /opt/java /opt/java
 ENV PATH=/opt/java/openjdk/bin:$PATH \
     HOLDFAST_COMPONENT=node-agent \

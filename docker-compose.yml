@@ -170,17 +170,29 @@ services:
   db-1:
     <<: *database
     environment: {HOLDFAST_AGENT_NODE: db-1}
-    volumes: [*settings, "database-secrets:/etc/holdfast/secrets:ro", "db-1:/var/lib/holdfast"]
+    volumes:
+      - *settings
+      - database-secrets:/etc/holdfast/secrets:ro
+      - db-1:/var/lib/holdfast
+      - backups:/var/lib/holdfast-backups
 
   db-2:
     <<: *database
     environment: {HOLDFAST_AGENT_NODE: db-2}
-    volumes: [*settings, "database-secrets:/etc/holdfast/secrets:ro", "db-2:/var/lib/holdfast"]
+    volumes:
+      - *settings
+      - database-secrets:/etc/holdfast/secrets:ro
+      - db-2:/var/lib/holdfast
+      - backups:/var/lib/holdfast-backups
 
   db-3:
     <<: *database
     environment: {HOLDFAST_AGENT_NODE: db-3}
-    volumes: [*settings, "database-secrets:/etc/holdfast/secrets:ro", "db-3:/var/lib/holdfast"]
+    volumes:
+      - *settings
+      - database-secrets:/etc/holdfast/secrets:ro
+      - db-3:/var/lib/holdfast
+      - backups:/var/lib/holdfast-backups
 
   web-1:
     <<: *web
@@ -203,3 +215,4 @@ volumes:
   db-1:
   db-2:
   db-3:
+  backups:

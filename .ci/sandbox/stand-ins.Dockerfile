@@ -10,6 +10,8 @@ ENV MAVEN_ARGS=--offline
 FROM stand-in-files AS postgres
 RUN rm -r /opt/java
 ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/usr/lib/postgresql/15/bin
+# Builds have no network.
+ENV HOLDFAST_OMIT_PGBACKREST=true
 VOLUME /var/lib/postgresql
 STOPSIGNAL SIGINT
 
