@@ -1,5 +1,5 @@
 # A redundant installation across three zones, with an external store. Copy this file and replace the example values.
-# Create the three Secrets first, as docs/getting-started/kubernetes.md describes.
+# Create the four Secrets first, as docs/getting-started/kubernetes.md describes.
 image:
   registry: registry.example.com/holdfast
 
@@ -29,6 +29,15 @@ postgresClusters:
     postgresql:
       listeners: {readWrite: 5432, readOnly: 5433}
       parameters: {shared_buffers: 2GB}
+      backup:
+        repository:
+          s3: {endpoint: "https://s3.eu-west-1.amazonaws.com", region: eu-west-1, bucket: example-backups}
+        schedule: {full: "0 1 * * 0", differential: "0 1 * * 1-6", verification: "0 4 * * 0"}
+        retention: {fullBackups: 4}
+    backupSecrets:
+      encryptionKey: {name: orders-backup, key: encryption-key}
+      accessKeyId: {name: orders-backup, key: access-key-id}
+      secretAccessKey: {name: orders-backup, key: secret-access-key}
     storage: {size: 100Gi}
     # Volumes stay in their zone, so wait for a third zone rather than put two of them in one.
     pod: {minZones: 3}

@@ -32,6 +32,9 @@ clusters: {}
 #       listeners: {readWrite: 5432, readOnly: 5433}
 postgresClusters: {}
 
+# DR plans by ID, each as the body of PUT /api/v1/dr-plans/{id}.
+drPlans: {}
+
 postgresDefaults:
   # With quorum durability, at least the number of synchronous standbys plus two.
   replicas: 3
@@ -42,8 +45,14 @@ postgresDefaults:
   image: ""
   # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.
   existingSecret: ""
-  # The cluster's `postgresql` declaration: listeners, failover and parameters.
+  # The cluster's `postgresql` declaration: listeners, failover, parameters, backup and bootstrap.
   postgresql: {}
+  # An existing ReadWriteMany claim that user 10001 can write to. Every pod mounts it at
+  # postgresql.backup.repository.directory.
+  backupClaim: ""
+  # The secrets of postgresql.backup.repository, from existing Secrets: any of encryptionKey, accessKeyId and
+  # secretAccessKey, each as {name, key}.
+  backupSecrets: {}
   # The cluster's health check. Empty for the default check.
   check: {}
   # Overrides by pod ordinal, each with any of zone, priority, nofailover and weight.
@@ -54,7 +63,8 @@ postgresDefaults:
     - host all all all scram-sha-256
   # How long a terminating primary waits for its switchover.
   switchoverTimeoutSeconds: 60
-  # Allow for a second copy of the data: a clone keeps the previous data directory for a day.
+  # Allow for a second copy of the data: a clone keeps the previous data directory for a day. A restore or a backup
+  # verification needs space for one more.
   storage: {size: 10Gi, className: ""}
   resources:
     requests: {cpu: 100m, memory: 512Mi}
@@ -173,7 +183,7 @@ ingress:
   control: {enabled: false, className: "", annotations: {}, hosts: [], tlsSecret: ""}
 
 # Restricts incoming connections. Each list holds NetworkPolicy peers, and an empty list allows none. The HTTP traffic
-# port is open to all.
+# port is open to all. Outgoing connections, such as those to S3, are not restricted.
 networkPolicy:
   enabled: false
   controlFrom: [{podSelector: {}}]

@@ -51,6 +51,7 @@ http://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get 
 {{- $clusters := dict }}
 {{- range $id, $values := .Values.postgresClusters }}
   {{- $cluster := mustMergeOverwrite (deepCopy $.Values.postgresDefaults) (deepCopy $values) }}
+  {{- $_ := set $cluster "backupSecrets" ($cluster.backupSecrets | default dict) }}
   {{- $generated := printf "%s-pg-%s" (include "holdfast.fullname" $) $id }}
   {{- $_ := set $clusters $id (set $cluster "secret" ($cluster.existingSecret | default $generated)) }}
 {{- end }}

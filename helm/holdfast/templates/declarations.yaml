@@ -1,6 +1,6 @@
 {{- /*
-Applies the declared regions and clusters through the API. The Job is not a hook: Helm runs post-install hooks after
---wait, and PostgreSQL pods are not ready until their cluster is declared.
+Applies the declared regions, clusters and DR plans through the API. The Job is not a hook: Helm runs post-install hooks
+after --wait, and PostgreSQL pods are not ready until their cluster is declared.
 */}}
 
 {{- define "holdfast.declare.pod" -}}
@@ -9,6 +9,10 @@ spec:
 container:
   name: declare
   command: [holdfast-declare, "{{ include "holdfast.serviceUrl" (dict "root" .root "component" "region") }}", /etc/holdfast/secrets/admin-token, /declarations]
+  {{- if .root.Values.drPlans }}
+  args: ["{{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}"]
+  {{- end }}
+  env: {{ toJson .secrets }}
   resources:
     requests: {cpu: 10m, memory: 16Mi}
     limits: {memory: 64Mi}
@@ -24,7 +28,16 @@ volumes:
 {{- end }}
 
 {{- $clusters := deepCopy .Values.clusters }}
+{{- $secrets := list }}
 {{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
+  {{- /* The ConfigMap gets placeholders, which the Job replaces with its environment variables. */}}
+  {{- range $field, $reference := $values.backupSecrets }}
+    {{- $variable := printf "DECLARED_SECRET_%d" (len $secrets) }}
+    {{- $secrets = append $secrets (dict "name" $variable "valueFrom" (dict "secretKeyRef" $reference)) }}
+    {{- $repository := dig "backup" "repository" dict $values.postgresql }}
+    {{- $owner := eq $field "encryptionKey" | ternary $repository ($repository.s3 | default dict) }}
+    {{- $_ := set $owner $field (printf "${%s}" $variable) }}
+  {{- end }}
   {{- $nodes := list }}
   {{- range $ordinal := until (int $values.replicas) }}
     {{- $host := printf "%s-pg-%s-%d.%s.svc" (include "holdfast.fullname" $) $id $ordinal $.Release.Namespace }}
@@ -43,13 +56,13 @@ volumes:
 
 {{- /* A Job is immutable, so each change needs a new name. Tools that only render the chart always see revision 1. */}}
 {{- $suffix := list .Release.Revision .Chart.Version .Chart.AppVersion .Values | toJson | sha256sum | trunc 8 }}
-{{- $job := dict "root" . "component" "declare" "suffix" $suffix "values" dict "image" "node-agent" "template" "holdfast.declare.pod" }}
+{{- $job := dict "root" . "component" "declare" "suffix" $suffix "secrets" $secrets "values" dict "image" "node-agent" "template" "holdfast.declare.pod" }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   {{- include "holdfast.metadata" $job | nindent 2 }}
 data:
-  {{- range $kind, $resources := dict "regions" .Values.regions "clusters" $clusters }}
+  {{- range $kind, $resources := dict "regions" .Values.regions "clusters" $clusters "dr-plans" .Values.drPlans }}
   {{- range $id, $declaration := $resources }}
   {{ $kind }}.{{ $id }}.yaml: |
     {{- toYaml $declaration | nindent 4 }}

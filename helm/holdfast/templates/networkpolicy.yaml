@@ -35,7 +35,8 @@ spec:
   {{- $agents = append $agents (print "pg-" $id) }}
 {{- end }}
 
-{{- range $component, $callers := dict "health" list "failover" $agents "region" (list "declare") }}
+{{- $failoverCallers := empty .Values.drPlans | ternary $agents (append $agents "declare") }}
+{{- range $component, $callers := dict "health" list "failover" $failoverCallers "region" (list "declare") }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}
 {{- end }}
 {{- if not .Values.store.external.url }}

@@ -36,9 +36,15 @@ container:
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: shared-memory, mountPath: /dev/shm}
+    {{- if .values.backupClaim }}
+    - {name: backups, mountPath: {{ dig "backup" "repository" "directory" "" .values.postgresql | quote }}}
+    {{- end }}
 volumes:
   {{- /* Parallel queries need more than the 64 MiB that a container gets by default. */}}
   - {name: shared-memory, emptyDir: {medium: Memory}}
+  {{- with .values.backupClaim }}
+  - {name: backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
+  {{- end }}
 {{- end }}
 
 {{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}

@@ -31,6 +31,37 @@
   {{- end }}
 {{- end }}
 
+{{- /* Takes a list: a key in the values, the cluster at that key, and the remedy for a secret in the values. */}}
+{{- define "holdfast.validateNoBackupSecrets" }}
+  {{- $repository := dig "postgresql" "backup" "repository" dict (index . 1) }}
+  {{- range $field, $value := dict "encryptionKey" $repository.encryptionKey "s3.secretAccessKey" (dig "s3" "secretAccessKey" "" $repository) }}
+    {{- if $value }}
+      {{- fail (printf "%s.postgresql.backup.repository.%s would be stored in a ConfigMap; %s" (first $) $field (last $)) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- /* Takes a list: a key in postgresClusters, and that cluster with its defaults. */}}
+{{- define "holdfast.validateBackup" }}
+  {{- $key := first . }}
+  {{- $cluster := last . }}
+  {{- $secrets := $cluster.backupSecrets }}
+  {{- $repository := dig "backup" "repository" dict $cluster.postgresql }}
+  {{- include "holdfast.validateNoBackupSecrets" (list $key $cluster (printf "use %s.backupSecrets" $key)) }}
+  {{- if and (or $cluster.postgresql.backup $secrets) (eq (empty $repository.directory) (empty $repository.s3)) }}
+    {{- fail (printf "%s.postgresql.backup.repository must set exactly one of directory and s3" $key) }}
+  {{- end }}
+  {{- if ne (empty $repository.directory) (empty $cluster.backupClaim) }}
+    {{- fail (printf "%s.backupClaim and postgresql.backup.repository.directory must be set together, because all pods must share the directory" $key) }}
+  {{- end }}
+  {{- if and (or $secrets.accessKeyId $secrets.secretAccessKey) (not $repository.s3) }}
+    {{- fail (printf "%s.backupSecrets has S3 credentials, but postgresql.backup.repository.s3 is not set" $key) }}
+  {{- end }}
+  {{- if ne (empty (or $secrets.accessKeyId (dig "s3" "accessKeyId" "" $repository))) (empty $secrets.secretAccessKey) }}
+    {{- fail (printf "%s.backupSecrets must set both accessKeyId and secretAccessKey, or neither to use the instance's role" $key) }}
+  {{- end }}
+{{- end }}
+
 {{- range $key, $component := pick .Values "gateway" "health" "failover" "region" "store" }}
   {{- include "holdfast.validateResources" (list $key $component.resources) }}
 {{- end }}
@@ -80,7 +111,16 @@
   {{- $_ := set $ports (toString $port) $key }}
 {{- end }}
 
+{{- range $id, $plan := .Values.drPlans }}
+  {{- range $index, $step := $plan.steps }}
+    {{- if dig "http" "authorization" "" $step }}
+      {{- fail (printf "drPlans.%s.steps[%d].http.authorization would be stored in a ConfigMap; declare this plan through the API" $id $index) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- range $id, $cluster := .Values.clusters }}
+  {{- include "holdfast.validateNoBackupSecrets" (list (print "clusters." $id) $cluster "declare this cluster through the API") }}
   {{- range $index, $node := $cluster.nodes }}
     {{- include "holdfast.validateLocality" (list $ (printf "clusters.%s.nodes[%d]" $id $index) $node) }}
     {{- $port := splitList ":" $node.address | last | atoi }}
@@ -120,6 +160,7 @@
     {{- fail (printf "%s.replicas must be at least postgresql.failover.synchronousStandbys + 2, or commits block whenever a pod is replaced (got %v, %v)" $key $cluster.replicas $standbys) }}
   {{- end }}
   {{- include "holdfast.validateResources" (list $key $cluster.resources) }}
+  {{- include "holdfast.validateBackup" (list $key $cluster) }}
   {{- if gt (len $cluster.nodes) (int $cluster.replicas) }}
     {{- fail (printf "%s.nodes must not have more entries than replicas (got %d, %v)" $key (len $cluster.nodes) $cluster.replicas) }}
   {{- end }}

@@ -54,6 +54,10 @@ class HelmValuesIT {
             postgresClusters.db.postgresql.listeners.readOnly=9000       | postgresClusters.db.postgresql.listeners.readOnly
             postgresClusters.db.postgresql.failover.synchronousStandbys=2 | postgresClusters.db.replicas
             postgresClusters.other.replicas=3                            | postgresClusters.other.postgresql.listeners
+            postgresClusters.db.postgresql.backup.repository.directory=/b | postgresClusters.db.backupClaim
+            postgresClusters.db.backupClaim=backups                      | postgresClusters.db.backupClaim
+            postgresClusters.db.postgresql.backup.repository.encryptionKey=0123456789abcdef | postgresClusters.db.backupSecrets
+            postgresClusters.db.backupSecrets.encryptionKey.name=backup  | postgresClusters.db.backupSecrets.encryptionKey
             """)
     void rejectsAnInvalidValueAndNamesItsKey(String value, String key) throws Exception {
         Shell.Result result = SHELL.attempt(TEMPLATE + "--set " + value);
@@ -74,6 +78,49 @@ class HelmValuesIT {
         assertThat(SHELL.run(TEMPLATE + "--set kubernetes.publication=true"))
                 .contains("holdfast-publication")
                 .containsIgnoringWhitespaces("failover: kubernetes: enabled: true");
+    }
+
+    @Test
+    void mountsTheBackupClaimAtTheRepositoryDirectory() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + "--set postgresClusters.db.backupClaim=shared"
+                        + ",postgresClusters.db.postgresql.backup.repository.directory=/backups"))
+                .containsIgnoringWhitespaces("- mountPath: /backups name: backups")
+                .containsIgnoringWhitespaces("- name: backups persistentVolumeClaim: claimName: shared");
+    }
+
+    /** Runs the Job's script on the rendered declaration, with a curl that prints the request body to a file. */
+    @Test
+    void insertsBackupSecretsOnlyIntoTheRequest(@TempDir Path directory) throws Exception {
+        String job = SHELL.run("helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml"
+                + " --show-only templates/declarations.yaml");
+        assertThat(job)
+                .contains("encryptionKey: ${DECLARED_SECRET_1}", "secretAccessKey: ${DECLARED_SECRET_2}")
+                .containsIgnoringWhitespaces(
+                        "- name: DECLARED_SECRET_1 valueFrom: secretKeyRef: key: encryption-key name: orders-backup");
+        Files.writeString(directory.resolve("clusters.orders.yaml"), job);
+        Files.writeString(directory.resolve("token"), "token");
+        Files.writeString(directory.resolve("curl"), """
+            #!/bin/sh
+            for argument; do case $argument in @/*) cat "${argument#@}" >"$WORK/body" ;; esac; done
+            printf ' 200'
+            """);
+
+        new Shell(Map.of("WORK", directory.toString(), "DECLARED_SECRET_1", "a'b&c\\d#$e\n"))
+                .run("chmod +x \"$WORK/curl\" && PATH=\"$WORK:$PATH\""
+                        + " deploy/images/holdfast-declare http://region \"$WORK/token\" \"$WORK\"");
+
+        assertThat(directory.resolve("body")).content().contains("encryptionKey: 'a''b&c\\d#$e'\n");
+    }
+
+    @Test
+    void declaresDrPlansAtFailoverService() throws Exception {
+        String plan = TEMPLATE + "--set networkPolicy.enabled=true,drPlans.lost.objectives.rto=1m"
+                + " --set 'drPlans.lost.steps[0].http.url=https://example.com'";
+
+        assertThat(SHELL.run(plan)).contains("dr-plans.lost.yaml", "- http://holdfast-failover.", "\"pg-db\",\"declare\"");
+        assertThat(SHELL.attempt(plan + " --set 'drPlans.lost.steps[0].http.authorization=secret'")
+                        .errors())
+                .contains("drPlans.lost.steps[0].http.authorization");
     }
 
     @Test
