@@ -137,6 +137,7 @@ public final class Quickstart {
         stack.start(!noCaches);
         System.out.println(stack.readyLine());
         System.out.println(stack.examples());
+        stack.declareDrPlan();
         stack.prepareNextStart();
         return -1;
     }

@@ -7,6 +7,7 @@ import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseCluster;
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.database.LedgerProcess;
+import dev.holdfast.quickstart.database.SqlCommand;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.postgres.EmbeddedStore;
@@ -129,9 +130,8 @@ final class QuickstartStack {
         String hookToken = secrets.get(Secrets.RESTART_HOOK);
         restartHookServer =
                 new RestartHookServer(ports.restartHook(), hookToken, jar, layout, supervisor, progress::print);
-        ControlApiClient api =
-                new ControlApiClient(client, URI.create(controlUrl()), secrets.get(Secrets.ADMIN), newKey);
-        DatabaseCluster database = new DatabaseCluster(api, ports, layout, nanoClock);
+        ControlApiClient api = controlApi();
+        DatabaseCluster database = databaseCluster();
         if (layout.isMultiRegion()) {
             startRegions(api, database, jar);
         } else {
@@ -144,6 +144,28 @@ final class QuickstartStack {
             start(List.of(LedgerProcess.definition(jar, data, secrets, ports)));
         }
         progress.print("ready");
+    }
+
+    private ControlApiClient controlApi() throws IOException {
+        return new ControlApiClient(client, URI.create(controlUrl()), secrets.get(Secrets.ADMIN), newKey);
+    }
+
+    private DatabaseCluster databaseCluster() throws IOException {
+        Path backups = data.subdirectory(DatabaseCluster.BACKUP_DIRECTORY);
+        return new DatabaseCluster(controlApi(), ports, layout, backups, nanoClock);
+    }
+
+    /** Declares the sample DR plan. Nothing else depends on it, so this runs after startup and a failure is not fatal. */
+    void declareDrPlan() throws InterruptedException {
+        try {
+            if (layout.database()) {
+                databaseCluster().declareDrPlan();
+            }
+        } catch (IOException e) {
+            if (!stopping) {
+                progress.print("could not declare the sample DR plan: " + e.getMessage());
+            }
+        }
     }
 
     /** Creates the startup caches of the default topology. A failure only makes the next start slower. */
@@ -287,7 +309,7 @@ final class QuickstartStack {
                  curl -s -X POST '%6$s'
             3. Start a rolling restart, and follow the progress:
                  %3$s-X POST %2$s/api/v1/clusters/sample/rolling-restart
-                 %3$s%2$s/api/v1/operations
+                 %3$s'%2$s/api/v1/operations?cluster=sample'
             %9$s
             %10$s
             API:         %2$s/swagger-ui.html
@@ -315,7 +337,26 @@ final class QuickstartStack {
             5. Kill the current primary. A standby takes over, and no acknowledged row is lost. Read the report:
                  kill -9 "$(head -n 1 '%4$s'/"$(%2$s%1$s/api/v1/clusters/db/primary | sed 's/.*"primary":"\\([^"]*\\)".*/\\1/')"/data/postmaster.pid)"
                  %2$s%1$s/api/v1/failovers
-            """.formatted(controlUrl(), authorizedCurl, data.logFile(LedgerProcess.NAME), data.root());
+            6. Drop a table, and restore the database to the time before. Follow the restore, and then count the rows:
+                 %5$s
+                 sql 'CREATE TABLE public.orders AS SELECT generate_series(1, 1000) AS id'
+                 before=$(sql 'SELECT to_json(now())') && sql 'DROP TABLE orders'
+                 %2$s-H 'Content-Type: application/json' %1$s/api/v1/restores -d '{"cluster": "db", "confirm": "db", "target": {"time": '"$before"'}}'
+                 %2$s%1$s/api/v1/restores
+                 sql 'SELECT count(*) FROM orders'
+            7. Read the runbook of the sample DR plan, and check whether the plan would succeed:
+                 %2$s%1$s/api/v1/dr-plans/%6$s/runbook
+                 %2$s%1$s/api/v1/dr-plans/%6$s/readiness
+            """.formatted(
+                        controlUrl(),
+                        authorizedCurl,
+                        data.logFile(LedgerProcess.NAME),
+                        data.root(),
+                        SqlCommand.shellFunction(
+                                Services.jar(home, Services.LAUNCHER),
+                                ports.databaseReadWrite(),
+                                secrets.get(Secrets.DATABASE)),
+                        DatabaseCluster.DR_PLAN);
     }
 
     private void start(List<ProcessDefinition> definitions) throws IOException, ProcessFailedException {

@@ -5,6 +5,7 @@ import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,9 +20,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Declares the cluster {@code db} if it does not exist. Later changes by the user are preserved, except that addresses
- * are updated to the current ports.
+ * are updated to the current ports, and the backup repository to the current data directory.
  */
 public final class DatabaseCluster {
+
+    /** The name of the backup repository in the data directory. */
+    public static final String BACKUP_DIRECTORY = "db-backups";
+
+    public static final String DR_PLAN = "replace-primary";
 
     static final String ID = "db";
 
@@ -34,18 +40,33 @@ public final class DatabaseCluster {
     private final ControlApiClient api;
     private final Ports ports;
     private final Layout layout;
+    private final Path backups;
     private final LongSupplier nanoClock;
 
-    public DatabaseCluster(ControlApiClient api, Ports ports, Layout layout, LongSupplier nanoClock) {
+    public DatabaseCluster(ControlApiClient api, Ports ports, Layout layout, Path backups, LongSupplier nanoClock) {
         this.api = api;
         this.ports = ports;
         this.layout = layout;
+        this.backups = backups;
         this.nanoClock = nanoClock;
     }
 
     /** Declares the cluster if it is missing, and otherwise only updates its addresses. Its region must exist. */
     public void declare() throws IOException, InterruptedException {
         api.putOrUpdate(PATH, declaration(), this::updateAddresses);
+    }
+
+    /** Declares the sample DR plan unless it exists. The cluster must be declared. */
+    public void declareDrPlan() throws IOException, InterruptedException {
+        api.putIfAbsent("/api/v1/dr-plans/" + DR_PLAN, JSON.readTree("""
+            {
+              "description": "Replace the primary of the sample database",
+              "objectives": {"rto": "5m", "rpo": "0s"},
+              "steps": [
+                {"id": "approve", "approval": {"message": "Promote a standby of db?"}},
+                {"id": "promote", "switchover": {"cluster": "db"}}
+              ]
+            }"""));
     }
 
     /**
@@ -93,7 +114,15 @@ public final class DatabaseCluster {
 
     private JsonNode declaration() {
         ObjectNode cluster = JSON.createObjectNode();
-        putListeners(cluster.putObject("postgresql").putObject("listeners"));
+        ObjectNode postgresql = cluster.putObject("postgresql");
+        putListeners(postgresql.putObject("listeners"));
+        // Each timeout pads a 16 MB segment on all three nodes. A restore archives the current segment itself.
+        postgresql.putObject("parameters").put("archive_timeout", "15min");
+        ObjectNode backup = postgresql.putObject("backup");
+        backup.putObject("repository").put("directory", backups.toString());
+        // The ledger writes all the time, so retention must also run on a machine that is off at night.
+        backup.putObject("schedule").put("full", "0 */4 * * *");
+        backup.putObject("retention").put("fullBackups", 2);
         ArrayNode nodes = cluster.putArray("nodes");
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
             putAddresses(nodes.addObject().put("id", Layout.databaseNode(number)), number)
@@ -115,6 +144,10 @@ public final class DatabaseCluster {
     private void updateAddresses(ObjectNode declaration) {
         if (declaration.path("postgresql").path("listeners") instanceof ObjectNode listeners) {
             putListeners(listeners);
+        }
+        if (declaration.at("/postgresql/backup/repository") instanceof ObjectNode repository
+                && repository.path("directory").asString("").endsWith("/" + BACKUP_DIRECTORY)) {
+            repository.put("directory", backups.toString());
         }
         for (JsonNode node : declaration.path("nodes")) {
             int number = DatabaseNodes.names().indexOf(node.path("id").asString()) + 1;

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A quickstart launched through its script, with methods that inject faults into its processes. */
@@ -35,6 +36,7 @@ public final class RunningQuickstart implements AutoCloseable {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
+    private static final Duration FIRST_BACKUP_TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern READY = Pattern.compile(
             "ready: gateway=(?<gateway>\\S+) control=(?<control>\\S+) token=(?<token>\\S+) data=(?<data>.+)");
 
@@ -98,12 +100,38 @@ public final class RunningQuickstart implements AutoCloseable {
                 .start(() -> readOutput(launcher.getInputStream(), output, ready));
         Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy)); // In case the JVM exits before close().
         try {
-            return new RunningQuickstart(
+            RunningQuickstart quickstart = new RunningQuickstart(
                     launcher, ports, ready.get(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS), output);
+            if (!command.command().contains("--no-database")) {
+                quickstart.awaitFirstBackup();
+            }
+            return quickstart;
         } catch (TimeoutException | ExecutionException e) {
             launcher.destroy();
             launcher.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             throw new IOException("the quickstart did not start", e);
+        }
+    }
+
+    /**
+     * Keeps the first backup, with its checkpoint and WAL switches, out of the tests' measurements. A missing backup
+     * fails only the tests that need one.
+     */
+    private void awaitFirstBackup() {
+        try {
+            await("the first backup ends")
+                    .atMost(FIRST_BACKUP_TIMEOUT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(500))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> control()
+                            .get("/api/v1/operations?cluster=db")
+                            .path("items")
+                            .valueStream()
+                            .filter(operation -> operation.path("type").asString().equals("BACKUP"))
+                            .anyMatch(operation -> operation.hasNonNull("endedAt")));
+        } catch (ConditionTimeoutException e) {
+            System.out.println("quickstart | " + e.getMessage());
         }
     }
 

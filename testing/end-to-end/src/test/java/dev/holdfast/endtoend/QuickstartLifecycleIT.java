@@ -73,7 +73,7 @@ class QuickstartLifecycleIT {
     /** Runs the commands that the quickstart prints for users to paste into a terminal. */
     private static void runSuggestedCommands(RunningQuickstart quickstart) throws Exception {
         List<String> lines = quickstart.suggestedCommands();
-        assertThat(lines).hasSize(10);
+        assertThat(lines).hasSize(18);
         String watchCommand = lines.get(0);
         assertThat(watchCommand).startsWith("while sleep 0.2; do ").endsWith("; done");
         assertThat(shell(watchCommand.replace("while sleep 0.2", "for time in 1 2 3")))
@@ -104,6 +104,25 @@ class QuickstartLifecycleIT {
 
         shell(lines.get(8));
         awaitCompleted(quickstart, "AUTOMATIC_FAILOVER");
+
+        assertThat(shell(lines.get(16))).contains("promote");
+        assertThat(shell(lines.get(17))).contains("promote", "READY");
+        dropAndRestoreTable(quickstart, lines.subList(10, 16));
+    }
+
+    /** The target is two timelines after the backup, because of the preceding switchover and failover. */
+    private static void dropAndRestoreTable(RunningQuickstart quickstart, List<String> lines) throws Exception {
+        String sql = lines.getFirst() + "; ";
+        assertThat(shell(sql + String.join(" && ", lines.subList(1, 4)))).contains("lastWalSegment");
+        await("the restore ends")
+                .atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> quickstart.control().get("/api/v1/restores").at("/items/0/endedAt").isString());
+        String restores = shell(lines.get(4));
+        assertThat(quickstart.control().get("/api/v1/restores").at("/items/0/state").asString())
+                .as(restores)
+                .isEqualTo("SUCCEEDED");
+        assertThat(shell(sql + lines.get(5))).endsWith("1000\n");
     }
 
     /** Checks only the latest report, because the list may contain earlier ones. */
