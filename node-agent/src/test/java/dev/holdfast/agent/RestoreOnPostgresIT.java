@@ -173,4 +173,19 @@ class RestoreOnPostgresIT {
     private BackupLocation inDirectory() throws IOException {
         return BackupNode.location(Map.of("directory", Files.createDirectory(directory.resolve("it's 100%")).toString()));
     }
+
+    @Test
+    void neverReplaysIntoTablespaceOfSource() throws Exception {
+        BackupLocation location = inDirectory();
+        try (BackupNode source = new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), "").create(location);
+                BackupNode copy = new BackupNode("db-2", directory, TestPostgresBinaries.binDir(), "")) {
+            source.backUp(location, BackupType.FULL);
+            source.agent.sql("CREATE TABLESPACE other LOCATION '" + Files.createDirectory(directory.resolve("other")) + "'");
+            source.succeed(location, new JobAction.ArchiveWal());
+            copy.agent.start();
+
+            assertThat(source.fail(location, BackupNode.stage(LATEST))).contains("tablespaces");
+            assertThat(copy.fail(location, BackupNode.stage(LATEST))).contains("could not create symbolic link");
+        }
+    }
 }

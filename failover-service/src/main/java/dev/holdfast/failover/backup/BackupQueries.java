@@ -106,7 +106,7 @@ public final class BackupQueries {
     private static List<String> findCatalogProblems(BackupCatalog catalog, BackupSettings settings) {
         return catalog.backups().isEmpty()
                 ? List.of(NO_BACKUP)
-                : new RecoveryPlanner(catalog).findMissingWal(RetentionPlan.of(catalog.backups(), settings).continuousFrom());
+                : new RecoveryPlanner(catalog).findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom());
     }
 
     /** The primary comes first, because it initializes the repository. Returns its status. */

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.time.Duration;
@@ -25,7 +26,7 @@ class BackupConfiguration {
     }
 
     @Bean
-    BackupJobs backupJobs(PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
-        return new BackupJobs(new BackupTasks(engine, repositories, archive, clock), RESPONSE_WAIT);
+    BackupJobs backupJobs(CommandExecutor executor, PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
+        return new BackupJobs(new BackupTasks(executor.record().cluster(), engine, repositories, archive, clock), RESPONSE_WAIT);
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.Progress;
 import dev.holdfast.agent.backup.storage.Repositories;
@@ -53,6 +54,7 @@ final class BackupTasks implements JobRunner {
     /** Longer than after a failover, because the scratch instance has a cold cache and blocks nobody. */
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(10);
 
+    private final ClusterId cluster;
     private final LocalServer local;
     private final PostgresBinaries binaries;
     private final StagedRestore staged;
@@ -60,7 +62,8 @@ final class BackupTasks implements JobRunner {
     private final WalArchive archive;
     private final InstantSource clock;
 
-    BackupTasks(PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
+    BackupTasks(ClusterId cluster, PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
+        this.cluster = cluster;
         this.local = engine.localServer();
         this.binaries = engine.binaries();
         this.staged = engine.stagedRestore();
@@ -160,7 +163,7 @@ final class BackupTasks implements JobRunner {
         if (catalog.backups().isEmpty()) {
             return "The repository has no backup.";
         }
-        RetentionPlan plan = RetentionPlan.of(catalog.backups(), settings);
+        RetentionPlan plan = RetentionPlan.of(catalog, settings);
         repository.expire(catalog, plan);
         List<String> labels = plan.expired().reversed().stream().map(Backup::label).toList();
         return (labels.isEmpty() ? "No backup has expired" : "Deleted " + String.join(", ", labels))
@@ -196,10 +199,19 @@ final class BackupTasks implements JobRunner {
         try (server) {
             Recovery recovery = new Recovery(local, binaries, repository, server, progress);
             Lsn end = recovery.run(plan, request.target(), reserved, parameters);
+            Optional<String> stopMessage = server.stopMessage();
+            boolean isCopy = !source.cluster().equals(cluster);
+            server.adopt(isCopy);
             recovery.restoreAutoConfiguration();
             staged.markStaged(id);
-            return "Restored backup %s and replayed WAL to %s (LSN %s), continuing on timeline %d."
-                    .formatted(plan.backup().label(), request.target().describe(), end, reserved + 1);
+            return "Restored backup %s to %s: LSN %s, %s. The data continues on timeline %d%s."
+                    .formatted(
+                            plan.backup().label(),
+                            request.target().describe(),
+                            end,
+                            stopMessage.orElse("archived at " + plan.archivedUntil()),
+                            reserved + 1,
+                            isCopy ? ", with any subscriptions disabled" : "");
         } finally {
             if (!staged.isStaged(id)) {
                 discardUninterruptibly(server);
@@ -220,7 +232,7 @@ final class BackupTasks implements JobRunner {
         try (server) {
             BackupCatalog catalog = repository.list();
             if (!catalog.backups().isEmpty()) {
-                Backup from = RetentionPlan.of(catalog.backups(), location.settings()).continuousFrom();
+                Backup from = RetentionPlan.of(catalog, location.settings()).continuousFrom();
                 problems.addAll(new RecoveryPlanner(catalog).findMissingWal(from));
                 if (problems.isEmpty()) {
                     checks.add("The WAL is continuous from backup " + from.label() + ".");
@@ -232,6 +244,7 @@ final class BackupTasks implements JobRunner {
             reached = Optional.of(
                     new Recovery(local, binaries, repository, server, progress).run(plan.get(), request.target(), 0, parameters));
             checks.add("All file checksums match, and recovery reached " + request.target().describe() + ".");
+            server.adopt(false);
             PostgresClient client = server.open();
             restoreDuration = Optional.of(Duration.between(startedAt, clock.instant()));
             List<String> corruption = new ArrayList<>(new IntegrityCheck(client).run(checks, progress));

@@ -53,7 +53,8 @@ final class Recovery {
             work=${0%/*}
             grep -qxF "$1" "$work/planned" || exit 1
             case $1 in *.history) ;; *) echo "$1" >"$work/current" ;; esac
-            sh "$work/restore" "$1" "$2" >"$work/output" 2>&1 && exit
+            sh "$work/restore" "$1" "$2" >"$work/output" 2>&1
+            case $?/$1 in 0/*) exit 0 ;; 1/*.history) exit 1 ;; esac
             echo "Cannot fetch $1 from the archive: $(cat "$work/output")" >"$work/error"
             exit 127
             """;
@@ -110,7 +111,11 @@ final class Recovery {
         server.configure(settings);
         Files.deleteIfExists(server.data().resolve("standby.signal"));
         DurableFile.write(server.data().resolve("recovery.signal"), "");
+        // A tablespace that was created after the backup would be linked to the source's own files.
+        Path tablespaces = server.data().resolve("pg_tblspc");
+        binaries.runSystemCommand(List.of("chmod", "u-w", tablespaces.toString()), local.timeouts().start());
         replay(plan, target);
+        binaries.runSystemCommand(List.of("chmod", "u+w", tablespaces.toString()), local.timeouts().start());
         for (Path placeholder : placeholders) {
             Files.delete(placeholder);
         }
@@ -118,7 +123,6 @@ final class Recovery {
         if (target.replaysAllWal()) {
             requireEndOfArchive(plan, end);
         }
-        server.resetSuperuser();
         return end;
     }
 
@@ -139,9 +143,7 @@ final class Recovery {
     }
 
     private void writeScripts(RecoveryPlan plan) throws IOException, PostgresException {
-        Stream<String> history = plan.timeline().id() == plan.backup().timeline() && plan.timeline().lineage().size() == 1
-                ? Stream.empty()
-                : Stream.of(TimelineHistory.fileName(plan.timeline().id()));
+        Stream<String> history = Stream.of(TimelineHistory.fileName(plan.timeline().id()));
         DurableFile.write(
                 server.directory().resolve("planned"),
                 Stream.concat(history, plan.segmentNames()).collect(Collectors.joining("\n", "", "\n")));
@@ -178,10 +180,8 @@ final class Recovery {
         try {
             server.start(() -> monitor(plan));
         } catch (PostgresException e) {
-            Path fetchError = server.directory().resolve("error");
-            String cause = Files.exists(fetchError)
-                    ? new String(Files.readAllBytes(fetchError), StandardCharsets.UTF_8).replaceAll("\\s+", " ")
-                    : explain(plan, String.valueOf(e.getMessage()));
+            String cause = ScriptOutput.read(server.directory().resolve("error"))
+                    .orElseGet(() -> explain(plan, String.valueOf(e.getMessage())));
             throw new PostgresException("Recovery did not reach " + target.describe() + ". " + cause.strip(), e);
         }
         progress.report("Writing a checkpoint");
@@ -204,9 +204,8 @@ final class Recovery {
             if (Files.getFileStore(server.directory()).getUsableSpace() < RESERVED_BYTES) {
                 throw new PostgresException("The disk of " + server.directory() + " is almost full.");
             }
-            Path current = server.directory().resolve("current");
-            String name = Files.exists(current) ? Files.readString(current).strip() : "";
-            if (!name.isEmpty()) {
+            String name = ScriptOutput.read(server.directory().resolve("current")).orElse("");
+            if (name.matches("[0-9A-F]{24}")) {
                 long done = WalFiles.segmentNumber(name, plan.segmentSize()) - plan.firstSegment();
                 progress.report(
                         "Replaying WAL", Optional.of((int) (100 * done / (plan.lastSegment() - plan.firstSegment() + 1))));

@@ -28,7 +28,6 @@ final class WalArchive {
     /** PostgreSQL tries each file three times before it pauses. */
     private static final int ATTEMPTS_PER_FILE = 3;
 
-    private static final int MAX_ERROR_LENGTH = 1000;
     private static final Duration POLL_LIMIT = Duration.ofDays(365);
 
     /** Keeps the output of a failure for the agent, and turns every exit code into one that PostgreSQL retries. */
@@ -127,11 +126,6 @@ final class WalArchive {
     }
 
     private Optional<String> lastError() throws IOException {
-        try {
-            String text = new String(Files.readAllBytes(directory.resolve("archive.error")), StandardCharsets.UTF_8);
-            return Optional.of(VisibleText.sanitize(text.replaceAll("\\s+", " ").strip(), MAX_ERROR_LENGTH));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
-        }
+        return ScriptOutput.read(directory.resolve("archive.error"));
     }
 }

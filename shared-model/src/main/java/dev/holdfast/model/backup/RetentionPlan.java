@@ -1,5 +1,6 @@
 package dev.holdfast.model.backup;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,34 +20,40 @@ public record RetentionPlan(List<Backup> expired, Backup continuousFrom) {
     }
 
     /**
-     * Keeps the declared number of full backups with everything after them, all snapshots, and the newest verified
-     * backup. While verification is scheduled, the WAL after that backup is kept too, because the newer backups are not
-     * known to be restorable.
+     * Keeps the declared number of full backups with everything after them, all snapshots, and the last verified backup.
+     * While verification is scheduled, the WAL after that backup is kept too, because the newer backups are not known to
+     * be restorable. After a restore, the newer backups may all be of abandoned data, so the last backup in the history
+     * of the newest timeline is also kept with its WAL.
      *
-     * @param backups oldest first; at least one
+     * @param catalog has at least one backup
      */
-    public static RetentionPlan of(List<Backup> backups, BackupSettings settings) {
+    public static RetentionPlan of(BackupCatalog catalog, BackupSettings settings) {
+        List<Backup> backups = catalog.backups();
+        Timeline newest = catalog.timeline(catalog.timelineIds().last());
+        Optional<Backup> current = backups.reversed().stream().filter(newest::descendsFrom).findFirst();
         List<Backup> fullBackups = backups.stream()
                 .filter(backup -> backup.type() == BackupType.FULL && backup.snapshot().isEmpty())
                 .toList();
         int surplus = fullBackups.size() - settings.retention().fullBackups();
         int firstKept = surplus < 0 || fullBackups.isEmpty() ? 0 : backups.indexOf(fullBackups.get(surplus));
-        Optional<Backup> verified = backups.reversed().stream()
+        Optional<Backup> verified = backups.stream()
                 .filter(backup -> backup.verifiedAt().isPresent())
-                .findFirst();
+                .max(Comparator.comparing(backup -> backup.verifiedAt().orElseThrow()));
         Set<String> kept = new HashSet<>();
         Stream.of(
                         backups.subList(firstKept, backups.size()).stream(),
                         backups.stream().filter(backup -> backup.snapshot().isPresent()),
-                        verified.stream())
+                        verified.stream(),
+ current.stream())
                 .flatMap(Function.identity())
                 .forEach(backup -> {
                     kept.add(backup.label());
                     kept.addAll(backup.dependsOn());
                 });
-        int firstWithWal = verified.filter(_ -> settings.schedule().verification().isPresent())
-                .map(backup -> Math.min(firstKept, backups.indexOf(backup)))
-                .orElse(firstKept);
+        int firstWithWal = Stream.concat(
+                        current.stream(), verified.filter(_ -> settings.schedule().verification().isPresent()).stream())
+                .mapToInt(backups::indexOf)
+                .reduce(firstKept, Math::min);
         return new RetentionPlan(
                 backups.reversed().stream().filter(backup -> !kept.contains(backup.label())).toList(),
                 backups.get(firstWithWal));

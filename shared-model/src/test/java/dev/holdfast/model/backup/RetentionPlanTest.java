@@ -16,8 +16,13 @@ class RetentionPlanTest {
     private static final Backup C = backup("C", 1, 6);
 
     private static RetentionPlan plan(int fullBackups, Optional<String> verification, Backup... backups) {
+        return plan(fullBackups, verification, List.of(), backups);
+    }
+
+    private static RetentionPlan plan(
+            int fullBackups, Optional<String> verification, List<Timeline> histories, Backup... backups) {
         return RetentionPlan.of(
-                List.of(backups),
+                new BackupCatalog(Optional.of("1"), Catalogs.SIZE, List.of(backups), List.of(), histories),
                 new BackupSettings(
                         new BackupRepository(Optional.of("/backups"), Optional.empty(), Optional.empty()),
                         new BackupSchedule(Optional.empty(), Optional.empty(), Optional.empty(), verification, "UTC"),
@@ -47,5 +52,21 @@ class RetentionPlanTest {
 
         assertThat(plan(1, Optional.empty(), A.withSnapshot(name), A1, B, C.withSnapshot(name)))
                 .isEqualTo(new RetentionPlan(List.of(A1), B));
+    }
+
+    @Test
+    void keepsBackupThatRestoredDataDescendsFrom() {
+        List<Timeline> restored = List.of(Catalogs.timeline(Optional.of(minute(9)), 2));
+
+        assertThat(plan(1, Optional.empty(), restored, A, A1, B, C)).isEqualTo(new RetentionPlan(List.of(B, A1), A));
+    }
+
+    @Test
+    void keepsOlderBackupThatWasVerifiedLast() {
+        Backup older = A.withVerifiedAt(Optional.of(minute(9)));
+
+        assertThat(plan(1, Optional.empty(), older, B.withVerifiedAt(Optional.of(minute(5))), C).expired())
+                .extracting(Backup::label)
+                .containsExactly("B");
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup.storage;
 
+import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ final class Checksums {
     /** Copies the file, and returns the digest of what was read. */
     static String copy(Path file, OutputStream target, String algorithm) throws IOException {
         try (DigestInputStream input =
-                new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance(algorithm))) {
+                new DigestInputStream(Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS), MessageDigest.getInstance(algorithm))) {
             input.transferTo(target);
             return HexFormat.of().formatHex(input.getMessageDigest().digest());
         } catch (NoSuchAlgorithmException e) {

@@ -1,5 +1,7 @@
 package dev.holdfast.agent.backup.storage;
 
+import java.nio.file.LinkOption;
+import java.nio.file.StandardOpenOption;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresBinaries;
@@ -230,7 +232,7 @@ final class DirectoryRepository implements Repository {
     private static long writeManifest(Path data, Path manifest) throws IOException {
         long size = 0;
         try (Stream<Path> tree = Files.walk(data);
-                BufferedWriter lines = Files.newBufferedWriter(manifest)) {
+                BufferedWriter lines = Files.newBufferedWriter(manifest, StandardOpenOption.CREATE_NEW)) {
             for (Iterator<Path> paths = tree.skip(1).iterator(); paths.hasNext(); ) {
                 Path path = paths.next();
                 boolean isDirectory = Files.isDirectory(path);
@@ -238,6 +240,7 @@ final class DirectoryRepository implements Repository {
                 lines.write((isDirectory ? DIRECTORY : Checksums.of(path, ALGORITHM)) + " " + data.relativize(path) + "\n");
             }
         }
+        DurableFile.copyOwner(data, manifest);
         return size;
     }
 
@@ -263,7 +266,7 @@ final class DirectoryRepository implements Repository {
                 }
                 Files.createFile(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
                 DurableFile.copyOwner(target, copy);
-                try (OutputStream output = Files.newOutputStream(copy)) {
+                try (OutputStream output = Files.newOutputStream(copy, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
                     if (!Checksums.copy(file, output, ALGORITHM).equals(fields[0])) {
                         throw new PostgresException(damaged + "the checksum of " + fields[1] + " is wrong");
                     }

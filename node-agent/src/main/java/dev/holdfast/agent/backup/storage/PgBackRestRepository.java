@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup.storage;
 
+import java.util.concurrent.atomic.AtomicReference;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresBinaries;
@@ -62,6 +63,9 @@ final class PgBackRestRepository implements Repository {
     private static final Set<Integer> READABLE = Set.of(0, 1, 2, 3);
 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(25);
+
+    /** S3 needs one request for every 256 segments. */
+    private static final Duration LISTING_TIMEOUT = Duration.ofMinutes(10);
 
     /** The timeout of the job applies instead. */
     private static final Duration UNLIMITED = Duration.ofDays(365);
@@ -304,12 +308,20 @@ final class PgBackRestRepository implements Repository {
         List<String> all = new ArrayList<>(arguments);
         all.addAll(List.of("--process-max=" + processes, "--log-level-console=detail"));
         progress.report(phase, Optional.of(0));
+        AtomicReference<String> corruption = new AtomicReference<>("");
         run(prefix, all, UNLIMITED, line -> {
+            if (line.contains("WARN: invalid page checksum")) {
+                corruption.compareAndSet("", line.substring(line.indexOf("invalid")));
+            }
             Matcher percent = PERCENT.matcher(line);
             if (percent.find()) {
                 progress.report(phase, Optional.of(Integer.valueOf(percent.group(1))));
             }
         });
+        // pgBackRest only warns. The failure keeps retention from deleting the backups that predate the corruption.
+        if (!corruption.get().isEmpty()) {
+            throw new PostgresException("The database is corrupt, and so is the new backup: " + corruption.get());
+        }
     }
 
     private JsonNode queryJson(String... arguments) throws IOException, PostgresException, InterruptedException {
@@ -326,7 +338,7 @@ final class PgBackRestRepository implements Repository {
         // Failed requests are retried until this timeout, which must expire first to yield the cause.
         all.addAll(List.of("--io-timeout=5", "--log-level-console=error"));
         StringBuilder output = new StringBuilder();
-        run(List.of(), all, QUERY_TIMEOUT, line -> output.append(line).append('\n'));
+        run(List.of(), all, all.contains("--recurse") ? LISTING_TIMEOUT : QUERY_TIMEOUT, line -> output.append(line).append('\n'));
         return output.toString();
     }
 

@@ -1,5 +1,8 @@
 package dev.holdfast.agent.postgres.process;
 
+import dev.holdfast.agent.postgres.config.DataDirectory;
+import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
@@ -28,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 public final class IsolatedServer implements AutoCloseable {
 
     private static final int LOG_LINES = 8;
+    private static final int STOP_MESSAGE_LINES = 40;
+    private static final Pattern STOP_MESSAGE = Pattern.compile("recovery stopping .*?(?= / |$)");
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private static final String ISOLATION = """
@@ -86,9 +91,13 @@ public final class IsolatedServer implements AutoCloseable {
     }
 
     /** Writes the configuration. The copy's {@code postgresql.auto.conf} must have been moved away. */
-    public void configure(Map<String, String> parameters) throws IOException {
+    public void configure(Map<String, String> parameters) throws IOException, PostgresException {
         StringBuilder content = new StringBuilder(ISOLATION);
         Map<String, String> all = new TreeMap<>(parameters);
+        // Startup fails if the source had more replication origins than this.
+        all.put(
+                new DataDirectory(data(), data()).majorVersion() < 18 ? "max_replication_slots" : "max_active_replication_origins",
+                "1000");
         all.put("hba_file", directory.resolve("pg_hba.conf").toString());
         all.put("ident_file", directory.resolve("pg_ident.conf").toString());
         all.forEach((name, value) -> content.append(name + " = " + ManagedSettings.quote(value) + "\n"));
@@ -145,21 +154,26 @@ public final class IsolatedServer implements AutoCloseable {
         }
     }
 
-    /** Gives the stopped copy this agent's superuser and password, because the backup may predate them. */
-    public void resetSuperuser() throws IOException, PostgresException, InterruptedException {
+    /**
+     * Gives the stopped copy this agent's superuser and password, because the backup may predate them.
+     *
+     * @param disableSubscriptions for a copy of another cluster, which would take over that cluster's publisher slots
+     */
+    public void adopt(boolean disableSubscriptions) throws IOException, PostgresException, InterruptedException {
         String role = '"' + settings.credentials().username().replace("\"", "\"\"") + '"';
         String password = settings.credentials()
                 .password()
                 .replace("\\", "\\\\")
                 .replace("'", "''")
                 .replace("\n", "\\n");
-        Path script = directory.resolve("superuser.sql");
+        Path script = stateFile(".sql");
         // The first statement fails if the role exists.
         DurableFile.write(script, """
                 CREATE ROLE %1$s
                 SET exit_on_error = on
                 ALTER ROLE %1$s SUPERUSER LOGIN PASSWORD E'%2$s' VALID UNTIL 'infinity'
-                """.formatted(role, password));
+                UPDATE pg_catalog.pg_subscription SET subenabled = false WHERE %3$s
+                """.formatted(role, password, disableSubscriptions));
         try {
             Process single = PostgresBinaries.processBuilder(
                             command(List.of("--single"), "-c", "default_transaction_read_only=off", "template1"))
@@ -179,11 +193,15 @@ public final class IsolatedServer implements AutoCloseable {
 
     /** Kills the server if it is running. The files are kept. */
     @Override
-    public void close() {
-        process.ifPresent(running -> {
-            running.descendants().forEach(ProcessHandle::destroyForcibly);
-            running.destroyForcibly();
-        });
+    public void close() throws PostgresException {
+        Optional<ProcessHandle> postmaster = process.map(Process::toHandle)
+                .filter(ProcessHandle::isAlive)
+                .or(() -> new PidFile(data()).pid().flatMap(pid -> PostgresProcesses.find(pid, data())));
+        if (postmaster.isPresent()) {
+            // Unlike SIGKILL, an immediate shutdown releases the server's shared memory.
+            Postmaster.signal("QUIT", postmaster.get().pid());
+            postmaster.get().onExit().completeOnTimeout(postmaster.get(), KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join().destroyForcibly();
+        }
         PostgresProcesses.list(data()).forEach(ProcessHandle::destroyForcibly);
     }
 
@@ -194,7 +212,17 @@ public final class IsolatedServer implements AutoCloseable {
         return binaries.commandLine("postgres", arguments);
     }
 
+    /** Returns the server's statement of where recovery stopped, or empty if it replayed all WAL. */
+    public Optional<String> stopMessage() {
+        return STOP_MESSAGE.matcher(new ServerLog(logFile()).tail(STOP_MESSAGE_LINES)).results().map(MatchResult::group).findFirst();
+    }
+
     private Path logFile() {
-        return directory.resolve("postgres.log");
+        return stateFile(".log");
+    }
+
+    /** An agent that is root must not open files in a directory where the server's user could place a link. */
+    private Path stateFile(String suffix) {
+        return settings.logFile().resolveSibling(directory.getFileName() + suffix);
     }
 }
