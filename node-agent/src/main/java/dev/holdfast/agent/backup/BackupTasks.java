@@ -124,7 +124,7 @@ final class BackupTasks implements JobRunner {
             archiveCurrentSegment(location);
             Map<String, String> annotations = new HashMap<>(Map.of(Repository.JOB, id.toString()));
             request.snapshot().ifPresent(name -> annotations.put(Repository.SNAPSHOT, name));
-            repository.backUp(effectiveType(request.type(), catalog), annotations, progress);
+            repository.backUp(effectiveType(request.type(), repository.list()), annotations, progress);
             catalog = repository.list();
         }
         Backup backup = takenBy(id, catalog)
@@ -245,7 +245,7 @@ final class BackupTasks implements JobRunner {
                     new Recovery(local, binaries, repository, server, progress).run(plan.get(), request.target(), 0, parameters));
             checks.add("All file checksums match, and recovery reached " + request.target().describe() + ".");
             server.adopt(false);
-            PostgresClient client = server.open();
+            PostgresClient client = server.start(() -> {});
             restoreDuration = Optional.of(Duration.between(startedAt, clock.instant()));
             List<String> corruption = new ArrayList<>(new IntegrityCheck(client).run(checks, progress));
             corruption.addAll(runQueries(client, request.checks(), checks));

@@ -199,7 +199,7 @@ final class Recovery {
                 + "Server log: " + log;
     }
 
-    private boolean monitor(RecoveryPlan plan) throws PostgresException {
+    private void monitor(RecoveryPlan plan) throws PostgresException {
         try {
             if (Files.getFileStore(server.directory()).getUsableSpace() < RESERVED_BYTES) {
                 throw new PostgresException("The disk of " + server.directory() + " is almost full.");
@@ -210,7 +210,6 @@ final class Recovery {
                 progress.report(
                         "Replaying WAL", Optional.of((int) (100 * done / (plan.lastSegment() - plan.firstSegment() + 1))));
             }
-            return false;
         } catch (IOException e) {
             throw new PostgresException("Cannot monitor " + server.directory() + ": " + e, e);
         }

@@ -36,7 +36,7 @@ public final class IsolatedServer implements AutoCloseable {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private static final String ISOLATION = """
-            listen_addresses = ''
+            listen_addresses = '127.0.0.1'
             unix_socket_directories = ''
             archive_command = ''
             hot_standby = off
@@ -67,6 +67,12 @@ public final class IsolatedServer implements AutoCloseable {
         this.settings = settings;
         this.binaries = binaries;
         this.poller = poller;
+    }
+
+    /** Watches a server that is starting. */
+    @FunctionalInterface
+    public interface Monitor {
+        void check() throws PostgresException;
     }
 
     public Path directory() {
@@ -102,19 +108,25 @@ public final class IsolatedServer implements AutoCloseable {
         all.put("ident_file", directory.resolve("pg_ident.conf").toString());
         all.forEach((name, value) -> content.append(name + " = " + ManagedSettings.quote(value) + "\n"));
         DurableFile.write(directory.resolve("postgresql.conf"), content.toString());
-        DurableFile.write(directory.resolve("pg_hba.conf"), "host all all 127.0.0.1/32 scram-sha-256\n");
+        DurableFile.write(directory.resolve("pg_hba.conf"), "host all " + quotedRole() + " 127.0.0.1/32 scram-sha-256\n");
         DurableFile.write(directory.resolve("pg_ident.conf"), "");
     }
 
     /**
-     * Starts the server, and waits until recovery has ended. Only an interrupt limits the wait.
+     * Starts the server on a free loopback port, and waits until recovery has ended.
+     * Only an interrupt limits the wait.
      *
      * @param monitor called during the wait; it may throw to abort it
+     * @return a client with the agent's credentials
      */
-    public void start(Poller.Condition monitor, String... options) throws PostgresException, InterruptedException {
+    public PostgresClient start(Monitor monitor) throws PostgresException, InterruptedException {
         Process started;
+        int port;
         try {
-            started = PostgresBinaries.processBuilder(command(List.of(), options))
+            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                port = socket.getLocalPort();
+            }
+            started = PostgresBinaries.processBuilder(command(List.of(), "-p", Integer.toString(port)))
                     .redirectErrorStream(true)
                     .redirectOutput(logFile().toFile())
                     .start();
@@ -124,25 +136,14 @@ public final class IsolatedServer implements AutoCloseable {
         process = Optional.of(started);
         PidFile pidFile = new PidFile(data());
         while (!started.waitFor(20, TimeUnit.MILLISECONDS)) {
-            if (pidFile.status().equals(Optional.of("ready")) || monitor.isMet()) {
-                return;
+            if (pidFile.status().equals(Optional.of("ready"))) {
+                EngineSettings.Credentials credentials = settings.credentials();
+                return new PostgresClient(
+                        new Endpoint("127.0.0.1", port), credentials.username(), credentials.password(), ReplicationTls.DEFAULT);
             }
+            monitor.check();
         }
         throw new PostgresException(new ServerLog(logFile()).tail(LOG_LINES));
-    }
-
-    /** Starts the recovered server on a free loopback port, and returns a client with the agent's credentials. */
-    public PostgresClient open() throws PostgresException, InterruptedException {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        } catch (IOException e) {
-            throw new PostgresException("Cannot find a free port: " + e.getMessage(), e);
-        }
-        start(() -> false, "-c", "listen_addresses=127.0.0.1", "-p", Integer.toString(port));
-        EngineSettings.Credentials credentials = settings.credentials();
-        return new PostgresClient(
-                new Endpoint("127.0.0.1", port), credentials.username(), credentials.password(), ReplicationTls.DEFAULT);
     }
 
     /** Shuts the server down cleanly. It must have no sessions. */
@@ -160,7 +161,7 @@ public final class IsolatedServer implements AutoCloseable {
      * @param disableSubscriptions for a copy of another cluster, which would take over that cluster's publisher slots
      */
     public void adopt(boolean disableSubscriptions) throws IOException, PostgresException, InterruptedException {
-        String role = '"' + settings.credentials().username().replace("\"", "\"\"") + '"';
+        String role = quotedRole();
         String password = settings.credentials()
                 .password()
                 .replace("\\", "\\\\")
@@ -215,6 +216,10 @@ public final class IsolatedServer implements AutoCloseable {
     /** Returns the server's statement of where recovery stopped, or empty if it replayed all WAL. */
     public Optional<String> stopMessage() {
         return STOP_MESSAGE.matcher(new ServerLog(logFile()).tail(STOP_MESSAGE_LINES)).results().map(MatchResult::group).findFirst();
+    }
+
+    private String quotedRole() {
+        return '"' + settings.credentials().username().replace("\"", "\"\"") + '"';
     }
 
     private Path logFile() {
