@@ -1,7 +1,6 @@
 package dev.holdfast.model.backup;
 
 import dev.holdfast.model.postgres.Lsn;
-import dev.holdfast.model.replication.PrimaryState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,15 +11,18 @@ import java.util.Optional;
  *     a recovery stopped before the start of the timeline that it followed
  * @param restoredAt when a restore made it the cluster's timeline; empty if a promotion created it
  */
-public record Timeline(int id, List<PrimaryState.TimelineStart> lineage, Optional<Instant> restoredAt) {
+public record Timeline(int id, List<Start> lineage, Optional<Instant> restoredAt) {
 
     public Timeline {
         lineage = List.copyOf(lineage);
     }
 
+    /** The LSN at which a timeline began. */
+    public record Start(int timeline, Lsn at) {}
+
     /** Returns a timeline without known ancestors. */
     public static Timeline withoutHistory(int id) {
-        return new Timeline(id, List.of(new PrimaryState.TimelineStart(id, Lsn.ZERO)), Optional.empty());
+        return new Timeline(id, List.of(new Start(id, Lsn.ZERO)), Optional.empty());
     }
 
     /** Returns the timeline whose file recovery needs for a segment: the newest one that began in or before it. */

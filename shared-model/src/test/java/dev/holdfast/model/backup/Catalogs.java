@@ -1,7 +1,6 @@
 package dev.holdfast.model.backup;
 
 import dev.holdfast.model.postgres.Lsn;
-import dev.holdfast.model.replication.PrimaryState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +44,9 @@ final class Catalogs {
 
     /** Returns the timeline that follows timeline 1 after a fork in each of the segments. */
     static Timeline timeline(Optional<Instant> restoredAt, long... forks) {
-        List<PrimaryState.TimelineStart> lineage = new ArrayList<>(List.of(new PrimaryState.TimelineStart(1, Lsn.ZERO)));
+        List<Timeline.Start> lineage = new ArrayList<>(List.of(new Timeline.Start(1, Lsn.ZERO)));
         for (long fork : forks) {
-            lineage.add(new PrimaryState.TimelineStart(lineage.size() + 1, within(fork)));
+            lineage.add(new Timeline.Start(lineage.size() + 1, within(fork)));
         }
         return new Timeline(lineage.size(), lineage, restoredAt);
     }

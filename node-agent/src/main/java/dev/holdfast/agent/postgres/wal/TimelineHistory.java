@@ -1,8 +1,8 @@
 package dev.holdfast.agent.postgres.wal;
 
-import dev.holdfast.model.replication.PrimaryState;
 import java.time.Instant;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.Lsn;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,14 +77,14 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
     }
 
     /** Returns the ancestors and then this timeline, each with the LSN at which it began. */
-    public List<PrimaryState.TimelineStart> lineage() {
-        List<PrimaryState.TimelineStart> starts = new ArrayList<>();
+    public List<Timeline.Start> lineage() {
+        List<Timeline.Start> starts = new ArrayList<>();
         Lsn start = Lsn.ZERO;
         for (Fork fork : forks) {
-            starts.add(new PrimaryState.TimelineStart(Math.toIntExact(fork.timeline()), start));
+            starts.add(new Timeline.Start(Math.toIntExact(fork.timeline()), start));
             start = fork.switchPoint();
         }
-        starts.add(new PrimaryState.TimelineStart(Math.toIntExact(timeline), start));
+        starts.add(new Timeline.Start(Math.toIntExact(timeline), start));
         return starts;
     }
 
