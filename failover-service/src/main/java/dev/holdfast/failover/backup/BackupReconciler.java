@@ -102,7 +102,7 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         }
         BackupStatus status = queries.status(id);
         metrics.update(status);
-        Instant now = context.now();
+        Instant now = store.read(StateView::now);
         if (status.problems().isEmpty()) {
             problemsSince.remove(id);
         }

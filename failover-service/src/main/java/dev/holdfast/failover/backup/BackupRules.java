@@ -122,7 +122,7 @@ final class BackupRules implements OperationRules<StepCall> {
 
     private BackupState storeReport(StateChange change, VerificationReport report, String detail) {
         BackupState state = BackupState.of(change, id);
-        boolean isCurrent = change.cluster(id).isPresent()
+        boolean isCurrent = change.cluster(id).flatMap(BackupOperations::location).isPresent()
                 && change.operation(graph.operation().id())
                         .filter(operation -> !operation.state().isFinal())
                         .isPresent();

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.backup;
 
+import dev.holdfast.model.id.Revision;
+import org.jspecify.annotations.Nullable;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
@@ -21,15 +23,27 @@ import java.util.function.Supplier;
 final class BackupSchedules implements Supplier<Map<String, OperationScheduler.Schedule>> {
 
     private final Supplier<ClusterState> cache;
+    private @Nullable Revision derivedAt;
+    private Map<String, OperationScheduler.Schedule> derived = Map.of();
 
     BackupSchedules(Supplier<ClusterState> cache) {
         this.cache = cache;
     }
 
+    /** The scheduler calls this for each schedule, so the expressions are parsed only once per revision. */
     @Override
-    public Map<String, OperationScheduler.Schedule> get() {
+    public synchronized Map<String, OperationScheduler.Schedule> get() {
+        ClusterState state = cache.get();
+        if (!state.revision().equals(derivedAt)) {
+            derived = derive(state);
+            derivedAt = state.revision();
+        }
+        return derived;
+    }
+
+    private static Map<String, OperationScheduler.Schedule> derive(ClusterState state) {
         Map<String, OperationScheduler.Schedule> schedules = new HashMap<>();
-        for (ClusterSnapshot snapshot : cache.get().clusters().values()) {
+        for (ClusterSnapshot snapshot : state.clusters().values()) {
             ClusterId id = snapshot.cluster().id();
             snapshot.cluster().settings().backup().map(BackupSettings::schedule).ifPresent(declared -> {
                 for (BackupType type : BackupType.values()) {
@@ -42,7 +56,7 @@ final class BackupSchedules implements Supplier<Map<String, OperationScheduler.S
                         schedule(id, declared, cron, view -> BackupOperations.verify(view, id, RecoveryTarget.LATEST))));
             });
         }
-        return schedules;
+        return Map.copyOf(schedules);
     }
 
     /** A cluster that has no database yet, or whose backups were just removed, has nothing to back up. */

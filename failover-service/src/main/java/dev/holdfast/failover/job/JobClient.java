@@ -1,5 +1,6 @@
 package dev.holdfast.failover.job;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
@@ -43,6 +44,7 @@ public final class JobClient {
      *
      * @param percent the progress of the phase, if it is known
      */
+    @Schema(name = "JobProgress")
     public record JobProgress(NodeId node, String phase, Optional<Integer> percent) {}
 
     private final Factory agents;

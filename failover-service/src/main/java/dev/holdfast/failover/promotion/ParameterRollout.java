@@ -251,7 +251,7 @@ record ParameterRollout(FailoverConditions conditions) {
      * therefore gets one that discards the WAL until it no longer awaits that restart.
      */
     private Map<String, String> withArchivingStopped(NodeId node, Map<String, String> target) {
-        if (target.containsKey(ARCHIVE_MODE)
+        if (!target.getOrDefault(ARCHIVE_MODE, "off").equals("off")
                 || target.containsKey(ARCHIVE_COMMAND)
                 || rollout().filter(known -> known.names().containsAll(Set.of(ARCHIVE_MODE, ARCHIVE_COMMAND))).isEmpty()) {
             return target;

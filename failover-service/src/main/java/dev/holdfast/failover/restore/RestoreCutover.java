@@ -1,5 +1,7 @@
 package dev.holdfast.failover.restore;
 
+import dev.holdfast.api.agent.AgentApi;
+import java.util.function.Function;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
@@ -132,7 +134,11 @@ final class RestoreCutover {
         for (Node node : cluster.nodes().stream()
                 .sorted(Comparator.comparing(member -> !primary.equals(Optional.of(member))))
                 .toList()) {
-            if (send(node, earlier, new CommandAction.Fence(CommandAction.FenceMode.FAST)).outcome() != CommandOutcome.DONE) {
+            CommandResponse response = send(node, earlier, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+            if (response.outcome() == CommandOutcome.FAILED) {
+                return PolledStep.failed("Cannot stop the server of " + node.id() + ": " + response.detail());
+            }
+            if (response.outcome() != CommandOutcome.DONE) {
                 return Optional.empty();
             }
         }
@@ -141,14 +147,28 @@ final class RestoreCutover {
 
     /** Swaps in the recovered data and starts it. This is the point of no return, because it then archives WAL. */
     Optional<StepResult> install(Node node, UUID job) {
-        Optional<FencingToken> token = parameters.inPlace()
-                ? cutoverToken()
-                : Optional.of(BootstrapDecision.highestToken(decisionReports(reports()).values()));
-        if (token.isEmpty()) {
-            return PolledStep.failed("The cluster was declared again during the restore.");
+        if (parameters.inPlace()) {
+            return cutoverToken()
+                    .map(token -> sendRestore(node, job, token))
+                    .orElseGet(() -> PolledStep.failed("The cluster was declared again during the restore."));
         }
+        FencingToken token = BootstrapDecision.highestToken(decisionReports(reports()).values());
+        // Read after the reports: with the token of a bootstrapped cluster, the command would reset the node's role.
+        Optional<ClusterPrimary> bootstrapped = store.read(view -> view.primary(cluster.cluster().id()));
+        return bootstrapped.isPresent() ? requireRestored(bootstrapped) : sendRestore(node, job, token);
+    }
+
+    /** A restore always starts a timeline, which tells its record from that of a new or an older database. */
+    private Optional<StepResult> requireRestored(Optional<ClusterPrimary> stored) {
+        return stored.map(primary -> primary.record().primaryState())
+                .filter(state -> state.timeline() > Math.max(1, parameters.reservedTimeline()))
+                .map(state -> PolledStep.succeeded(state.primary() + " is the primary."))
+                .orElseGet(() -> PolledStep.failed("The cluster was declared again during the restore."));
+    }
+
+    private Optional<StepResult> sendRestore(Node node, UUID job, FencingToken token) {
         Map<String, String> serverParameters = cluster.cluster().settings().postgresql().orElseThrow().effectiveParameters();
-        CommandResponse response = send(node, token.get(), new CommandAction.Restore(job, serverParameters));
+        CommandResponse response = send(node, token, new CommandAction.Restore(job, serverParameters));
         return switch (response.outcome()) {
             case DONE -> PolledStep.succeeded("Started the restored database on " + node.id()
                     + response.retainedDirectory().map(path -> "; its old data is in " + path).orElse("") + ".");
@@ -160,11 +180,12 @@ final class RestoreCutover {
     /** Replaces the primary record. The failover controller then clones every other node from the restored one. */
     Optional<StepResult> adopt(Node node, UUID job, Instant startedAt) {
         if (cutoverToken().isEmpty()) {
-            return PolledStep.succeeded(node.id() + " is the primary.");
+            return requireRestored(cluster.primary());
         }
         // Repeating the command starts the server again if it has crashed since.
-        if (install(node, job).isEmpty()) {
-            return Optional.empty();
+        Optional<StepResult> started = install(node, job);
+        if (started.filter(result -> result.state() == StepState.SUCCEEDED).isEmpty()) {
+            return started;
         }
         var reports = decisionReports(Map.of(node.id(), reportOf(node)));
         return changeRecord(RestoreOperations.ADOPT, (change, stored) -> {
@@ -238,8 +259,7 @@ final class RestoreCutover {
     }
 
     private CommandResponse send(Node node, FencingToken token, CommandAction action) {
-        return agents.clientFor(node.failover().agent().orElseThrow())
-                .execute(new AgentCommand(cluster.cluster().id(), node.id(), token, action));
+        return call(node, agent -> agent.execute(new AgentCommand(cluster.cluster().id(), node.id(), token, action)));
     }
 
     /** Throws unless every agent responds, because a server that cannot be stopped could keep accepting writes. */
@@ -248,9 +268,17 @@ final class RestoreCutover {
     }
 
     private AgentReport reportOf(Node node) {
+        AgentReport report = call(node, agent -> agent.state(Optional.empty(), Optional.empty(), Optional.empty()));
+        if (!report.node().equals(node.id())) {
+            throw new RestClientException("the address of " + node.id() + " belongs to the agent of " + report.node());
+        }
+        return report;
+    }
+
+    /** Names the node in the error. It has no cause, because a step shows only the root cause. */
+    private <T> T call(Node node, Function<AgentApi, T> request) {
         try {
-            return agents.clientFor(node.failover().agent().orElseThrow())
-                    .state(Optional.empty(), Optional.empty(), Optional.empty());
+            return request.apply(agents.clientFor(node.failover().agent().orElseThrow()));
         } catch (RestClientException e) {
             throw new RestClientException(node.id() + " must respond or be removed from the cluster (" + CallFailures.describe(e) + ")");
         }

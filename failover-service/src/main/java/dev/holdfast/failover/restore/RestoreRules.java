@@ -83,6 +83,7 @@ final class RestoreRules implements OperationRules<StepCall> {
             case RestoreOperations.ADOPT ->
                 onNode(step, "Waiting for the restored primary to be healthy.", CUTOVER_TIMEOUT, node -> cutover()
                                 .adopt(node, recoveryJob(), step.startedAt().orElseThrow()))
+                        .withMaxAttempts(INSTALL_ATTEMPTS)
                         .withNeeded(hasSucceeded(RestoreOperations.INSTALL));
             case RestoreOperations.AWAIT_STANDBYS ->
                 onNode(step, "Cloning the standbys. Commits wait for the synchronous ones.", LONG_TIMEOUT, _ -> awaitStandbys())
@@ -100,9 +101,13 @@ final class RestoreRules implements OperationRules<StepCall> {
 
     @Override
     public String describeSuccess() {
-        return Stream.of(RestoreOperations.RECOVER, RestoreOperations.INSTALL, RestoreOperations.AWAIT_STANDBYS)
+        String summary = Stream.of(RestoreOperations.RECOVER, RestoreOperations.INSTALL, RestoreOperations.AWAIT_STANDBYS)
                 .map(id -> graph.step(id).orElseThrow().detail())
                 .collect(Collectors.joining(" "));
+        OperationStep archiving = graph.step(RestoreOperations.ARCHIVE_WAL).orElseThrow();
+        return parameters.target().replaysAllWal() && archiving.attempts() > 0 && archiving.state() != StepState.SUCCEEDED
+                ? summary + " Commits that the source had not archived are missing. " + archiving.detail()
+                : summary;
     }
 
     @Override

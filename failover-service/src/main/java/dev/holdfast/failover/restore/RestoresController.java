@@ -1,5 +1,11 @@
 package dev.holdfast.failover.restore;
 
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.NodeAddresses;
+import dev.holdfast.model.id.NodeId;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.backup.BackupLocation;
@@ -51,12 +57,16 @@ class RestoresController {
     private static final ProblemType NOT_RECOVERABLE =
             ProblemType.of(409, "target-not-recoverable", "The repository lacks what the target needs");
 
+    private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(3);
+
     private final ClusterStateStore store;
+    private final ClusterAgentClient survey;
     private final JobClient jobs;
     private final OperationStarter operations;
 
-    RestoresController(ClusterStateStore store, JobClient jobs, OperationStarter operations) {
+    RestoresController(ClusterStateStore store, ClusterAgentClient survey, JobClient jobs, OperationStarter operations) {
         this.store = store;
+        this.survey = survey;
         this.jobs = jobs;
         this.operations = operations;
     }
@@ -70,7 +80,7 @@ class RestoresController {
     @ApiResponse(
             responseCode = "409",
             description = "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured,"
-                    + " no-primary or operation-in-progress",
+                    + " cluster-not-ready, no-primary or operation-in-progress",
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> restore(@Valid @RequestBody RestoreRequest body, WriteRequest write) {
         RestoreRequest request = write.dryRun()
@@ -86,11 +96,12 @@ class RestoresController {
     }
 
     private RestoreView.RestorePlan plan(RestoreRequest request) {
-        record Input(Node node, BackupLocation location, boolean sourceIsRunning, Instant now) {}
+        record Input(List<Node> nodes, Node node, BackupLocation location, boolean sourceIsRunning, Instant now) {}
         Input input = store.read(view -> {
             RestoreOperations.define(view, request);
             ClusterSnapshot cluster = FailoverCommands.requirePostgresCluster(view, request.cluster());
             return new Input(
+                    cluster.nodes(),
                     RestoreOperations.selectNode(cluster, request.node()),
                     RestoreOperations.sourceLocation(view, cluster, request.sourceCluster()),
                     view.clusterSnapshot(request.sourceCluster())
@@ -103,11 +114,23 @@ class RestoresController {
             throw ProblemException.ofField(
                     NOT_RECOVERABLE, "target.time", "must be in the past (got " + time + ", now " + input.now() + ")");
         });
+        requireAgents(input.nodes());
         try {
             RecoveryPlanner planner = new RecoveryPlanner(jobs.catalog(List.of(input.node()), input.location()));
             return RestoreView.RestorePlan.of(input.location(), planner.plan(request.target(), input.sourceIsRunning()));
         } catch (UnrecoverableTargetException e) {
             throw ProblemException.ofField(NOT_RECOVERABLE, "target", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The cutover needs every agent, and would find that out only after a recovery that may take hours. */
+    private void requireAgents(List<Node> nodes) {
+        Map<NodeId, String> errors = survey.queryStatus(NodeAddresses.of(nodes), SURVEY_TIMEOUT).errors();
+        if (!errors.isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.CLUSTER_NOT_READY,
+                    "A restore requires every node's agent, but these do not respond: " + new TreeMap<>(errors)
+                            + ". Start them or remove the nodes. If the primary is lost for good, restore into a new cluster.");
         }
     }
 

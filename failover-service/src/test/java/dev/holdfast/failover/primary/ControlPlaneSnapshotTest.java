@@ -1,5 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.failover.drill.decision.DrillReport;
+import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.api.ControlPlaneSnapshots;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.StoreFixtures;
@@ -76,6 +78,9 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
             change.clusters().forEach(cluster -> change.delete(cluster.id()));
             change.regions().forEach(region -> change.delete(region.id()));
             change.resources(FOLDER).forEach(folder -> change.delete(FOLDER, folder.name()));
+            // Other test classes leave these in the shared store.
+            change.resources(DrillReport.TYPE).forEach(report -> change.delete(DrillReport.TYPE, report.key().toArray()));
+            change.resources(DrPlan.TYPE).forEach(plan -> change.delete(DrPlan.TYPE, plan.id()));
             change.deleteGlobalPause();
         });
         reconcile();

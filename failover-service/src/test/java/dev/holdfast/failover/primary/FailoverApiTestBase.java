@@ -1,5 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.model.id.NodeId;
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
@@ -70,6 +72,14 @@ abstract class FailoverApiTestBase {
 
     static AgentClientFactory agentClientFactory() {
         return CLUSTERS.agentClients;
+    }
+
+    @TestBean
+    @SuppressWarnings("unused") // Spring reads the field and calls the method of the same name.
+    private @Nullable JobClient jobClient;
+
+    static JobClient jobClient() {
+        return new JobClient(address -> CLUSTERS.agent(new NodeId(address.host())).backups);
     }
 
     @MockitoBean(name = "primaryReconciler")

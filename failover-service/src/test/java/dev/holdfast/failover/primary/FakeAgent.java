@@ -1,5 +1,8 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.model.backup.BackupSettings;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -47,7 +50,7 @@ final class FakeAgent implements AgentApi {
     private final Map<NodeId, FakeAgent> peers;
     final NodeId node;
     final List<AgentCommand> receivedCommands = new ArrayList<>();
-    boolean unreachable;
+    volatile boolean unreachable;
     PostgresState state = PostgresState.ABSENT;
     private Optional<PostgresRole> role = Optional.empty();
     private FencingToken accepted = new FencingToken(0, 0);
@@ -78,7 +81,16 @@ final class FakeAgent implements AgentApi {
     /** The remaining lease time. */
     Optional<Duration> lease = Optional.empty();
 
-    FakeAgent(ClusterId cluster, NodeId node, Map<NodeId, FakeAgent> peers) {
+    final FakeBackupAgent backups;
+
+    /** The restore job that produced the data, which only a clone copies; empty for the original database. */
+    Optional<UUID> restoredBy = Optional.empty();
+
+    /** Commands of these types fail. */
+    final Set<Class<? extends CommandAction>> failingCommands = ConcurrentHashMap.newKeySet();
+
+    FakeAgent(ClusterId cluster, NodeId node, Map<NodeId, FakeAgent> peers, FakeBackupAgent.Repository repository) {
+        this.backups = new FakeBackupAgent(this, repository);
         this.cluster = cluster;
         this.node = node;
         this.peers = peers;
@@ -102,7 +114,7 @@ final class FakeAgent implements AgentApi {
             accepted = command.fencingToken();
             receivedCommands.add(command);
             CommandOutcome outcome =
-                    execute(command.fencingToken(), command.action()) ? CommandOutcome.DONE : CommandOutcome.FAILED;
+                    !failingCommands.contains(command.action().getClass()) && execute(command.fencingToken(), command.action()) ? CommandOutcome.DONE : CommandOutcome.FAILED;
             return CommandResponse.of(command, outcome, outcome == CommandOutcome.DONE ? "done" : "failed")
                     .withReport(report());
         }
@@ -144,6 +156,18 @@ final class FakeAgent implements AgentApi {
         }
     }
 
+    boolean isArchiving() {
+        synchronized (peers) {
+            return BackupSettings.ARCHIVE_COMMAND.equals(parameters.get("archive_command"));
+        }
+    }
+
+    List<AgentCommand> commands() {
+        synchronized (peers) {
+            return List.copyOf(receivedCommands);
+        }
+    }
+
     boolean isPrimary() {
         synchronized (peers) {
             return state == PostgresState.RUNNING && role.equals(Optional.of(PostgresRole.PRIMARY));
@@ -158,8 +182,10 @@ final class FakeAgent implements AgentApi {
 
     private boolean execute(FencingToken token, CommandAction action) {
         return switch (action) {
-            case CommandAction.Create ignored -> {
+            case CommandAction.Restore restore -> install(restore);
+            case CommandAction.Create create -> {
                 if (state == PostgresState.ABSENT) {
+                    parameters = create.parameters();
                     becomePrimary(1, 0);
                 }
                 yield isPrimary();
@@ -188,6 +214,7 @@ final class FakeAgent implements AgentApi {
             case CommandAction.Follow follow -> follow(follow.upstream());
             case CommandAction.Reinitialize reinitialize -> {
                 clonedBy = token;
+                restoredBy = Objects.requireNonNull(peers.get(reinitialize.upstream())).restoredBy;
                 yield follow(reinitialize.upstream());
             }
             case CommandAction.Fence fence -> {
@@ -206,7 +233,6 @@ final class FakeAgent implements AgentApi {
                 yield isPrimary();
             }
             case CommandAction.Verify ignored -> isPrimary();
-            case CommandAction.Restore ignored -> false;
             case CommandAction.DropSlots drop -> slots.removeAll(drop.names()) || isPrimary();
             case CommandAction.Configure configure -> {
                 boolean valid = !configure.parameters().containsKey(rejectedParameter);
@@ -235,6 +261,22 @@ final class FakeAgent implements AgentApi {
         };
     }
 
+    private boolean install(CommandAction.Restore restore) {
+        if (!restoredBy.equals(Optional.of(restore.job()))) {
+            Integer stagedTimeline = state == PostgresState.RUNNING ? null : backups.staged.remove(restore.job());
+            if (stagedTimeline == null) {
+                return false;
+            }
+            restoredBy = Optional.of(restore.job());
+            timeline = stagedTimeline;
+            syncQuorum = SyncQuorum.NONE;
+            parameters = restore.parameters();
+        }
+        stoppedCleanly = false;
+        becomePrimary(timeline, flushLsn);
+        return true;
+    }
+
     private void becomePrimary(int newTimeline, long from) {
         state = PostgresState.RUNNING;
         role = Optional.of(PostgresRole.PRIMARY);
@@ -245,6 +287,9 @@ final class FakeAgent implements AgentApi {
     }
 
     private boolean follow(NodeId source) {
+        if (state == PostgresState.ABSENT) {
+            restoredBy = Objects.requireNonNull(peers.get(source)).restoredBy;
+        }
         state = PostgresState.RUNNING;
         stoppedCleanly = false;
         role = Optional.of(PostgresRole.STANDBY);
@@ -309,7 +354,7 @@ final class FakeAgent implements AgentApi {
         return new AgentReport.Sender(syncQuorum, Lsn.ZERO, flushed);
     }
 
-    private void requireReachable() {
+    void requireReachable() {
         if (unreachable) {
             throw new ResourceAccessException(node + " is unreachable");
         }

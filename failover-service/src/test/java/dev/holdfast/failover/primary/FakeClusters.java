@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
@@ -85,7 +86,8 @@ final class FakeClusters {
         ClusterId cluster = new ClusterId(name);
         List<NodeId> nodes = nodes(cluster);
         Map<NodeId, FakeAgent> peers = new HashMap<>();
-        nodes.forEach(node -> peers.put(node, new FakeAgent(cluster, node, peers)));
+        FakeBackupAgent.Repository repository = new FakeBackupAgent.Repository(this::now);
+        nodes.forEach(node -> peers.put(node, new FakeAgent(cluster, node, peers, repository)));
         agents.putAll(peers);
         declare(
                 cluster,
@@ -159,6 +161,15 @@ final class FakeClusters {
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,
                 Optional.of(new PostgresSettings(POLICY, PostgresSettings.Listeners.NONE, parameters)),
+                Optional.empty());
+    }
+
+    /** Sets the cluster's backups and how it gets its first database. */
+    void declareBackups(ClusterId cluster, Optional<BackupSettings> backup, PostgresSettings.Bootstrap bootstrap) {
+        declare(
+                cluster,
+                Redundancy.ACTIVE_PASSIVE,
+                Optional.of(new PostgresSettings(POLICY, PostgresSettings.Listeners.NONE, Map.of(), backup, bootstrap)),
                 Optional.empty());
     }
 

@@ -1,5 +1,8 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.model.backup.BackupSettings;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.holdfast.failover.promotion.FailoverScenario.A;
 import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
@@ -31,7 +34,7 @@ class ParameterRolloutTest {
 
     private static final int MAX_STEPS = 60;
 
-    private static final Set<String> REQUIRE_RESTART = Set.of("max_connections", "shared_buffers");
+    private static final Set<String> REQUIRE_RESTART = Set.of("max_connections", "shared_buffers", "archive_mode");
 
     /** A server's configured and effective parameters. */
     private static final class FakeServer {
@@ -54,7 +57,7 @@ class ParameterRolloutTest {
         }
 
         private static String effective(Map<String, String> parameters, String name) {
-            return parameters.getOrDefault(name, name.equals("max_connections") ? "100" : "default");
+            return parameters.getOrDefault(name, name.equals("max_connections") ? "100" : "off");
         }
     }
 
@@ -123,6 +126,9 @@ class ParameterRolloutTest {
                 Optional.ofNullable(server.inEffect.get(name)).ifPresent(value -> next.put(name, value));
             });
             server.inEffect = next;
+            assertThat("on".equals(next.get("archive_mode")) && !next.containsKey("archive_command"))
+                    .as("a server that archives without a command keeps all WAL")
+                    .isFalse();
             history.add(nodeCommand.node() + " has " + configure.parameters().getOrDefault("max_connections", "none"));
         } else if (nodeCommand instanceof NodeCommand.Restart restart
                 && !server.lastRestartId.equals(Optional.of(restart.id()))) {
@@ -227,6 +233,28 @@ class ParameterRolloutTest {
         runToCompletion();
 
         assertThat(servers.values()).allMatch(server -> server.maxConnections() == 100);
+        assertThat(stage()).isEqualTo(Stage.DONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void discardsWalUntilRestartWhenArchivingIsRemoved(boolean declaresOff) {
+        declared = BackupSettings.PARAMETERS;
+        runToCompletion();
+        restart(A);
+        runToCompletion();
+
+        declared = declaresOff ? Map.of("archive_mode", "off") : Map.of();
+        runToCompletion();
+
+        assertThat(List.of(server(B).inEffect, server(C).inEffect)).containsOnly(declared);
+        assertThat(server(A).inEffect).containsEntry("archive_mode", "on").containsEntry("archive_command", "true");
+        assertThat(stage()).isEqualTo(Stage.RUNNING);
+
+        restart(A);
+        runToCompletion();
+
+        assertThat(server(A).written).isEqualTo(declared);
         assertThat(stage()).isEqualTo(Stage.DONE);
     }
 

@@ -33,6 +33,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 class BackupsController {
 
     /** A request for a backup. The type defaults to {@code FULL}. */
+    @Schema(name = "BackupRequest")
     record BackupRequest(BackupType type) {
         BackupRequest {
             type = requireNonNullElse(type, BackupType.FULL);
@@ -40,6 +41,7 @@ class BackupsController {
     }
 
     /** A request for a restore verification. The target defaults to the end of the archive. */
+    @Schema(name = "BackupVerificationRequest")
     record VerificationRequest(@Valid RecoveryTarget target) {
         VerificationRequest {
             target = requireNonNullElse(target, RecoveryTarget.LATEST);

@@ -43,6 +43,7 @@ class SnapshotsController {
     private static final ProblemType EXISTS = ProblemType.of(409, "snapshot-exists", "The snapshot already exists");
 
     /** A request for a snapshot, whose name must be unique in the cluster. */
+    @Schema(name = "SnapshotRequest")
     record SnapshotRequest(
             @NotNull ClusterId cluster,
 

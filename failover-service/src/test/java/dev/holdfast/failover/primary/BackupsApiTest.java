@@ -1,0 +1,328 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.json.StoredFormat;
+import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.backup.BackupState;
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupRetention;
+import dev.holdfast.model.backup.BackupSchedule;
+import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.ResultActions;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.not;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+/** Tests backups, snapshots, verification and their schedules through the API. */
+class BackupsApiTest extends RecoveryApiTestBase {
+
+    @Autowired
+    private MeterRegistry meters;
+
+    private ResultActions backupStatus() throws Exception {
+        return read(path("/backups")).andExpect(status().isOk());
+    }
+
+    private OperationId startHeldBackup() throws Exception {
+        repository().held.add(JobAction.TakeBackup.class);
+        OperationId id = accepted(postAs("operate", "/backups", ""));
+        runUntil(() -> !agent("a").backups.runningJobs().isEmpty());
+        return id;
+    }
+
+    private void reconcileBackupsUntil(BooleanSupplier condition) {
+        runUntil(() -> {
+            backupReconciler.runOnce();
+            return condition.getAsBoolean();
+        });
+    }
+
+    private double gauge(String name) {
+        return meters.get("holdfast.backups." + name).tag("cluster", db.value()).gauge().value();
+    }
+
+    private ResultActions takeSnapshot(String name) throws Exception {
+        return mvc.perform(withBody(
+                "{\"cluster\": \"%s\", \"name\": \"%s\"}".formatted(db, name), withScope("operate", post("/api/v1/snapshots"))));
+    }
+
+    @Test
+    void storedStateIsUnchanged() {
+        StoredFormat.verify(BackupState.TYPE.kind(), BackupState.class);
+    }
+
+    @Test
+    void rejectsClusterWithoutBackups() throws Exception {
+        for (ResultActions response : List.of(
+                read(path("/backups")),
+                postAs("operate", "/backups", ""),
+                postAs("operate", "/backups/verifications", ""),
+                takeSnapshot("one"))) {
+            response.andExpect(status().isConflict()).andExpect(jsonPath("$.code").value("backups-not-configured"));
+        }
+        read("/api/v1/clusters/unknown/backups").andExpect(status().isNotFound());
+    }
+
+    @Test
+    void takesBackupOnPrimaryAndAppliesRetention() throws Exception {
+        startWithBackups(BACKUPS);
+        postAs("read", "/backups", "").andExpect(status().isForbidden());
+        postAs("operate", "/backups?dryRun=true", "").andExpect(status().isOk());
+        assertThat(operationsOfType(BackupOperations.BACKUP)).isEmpty();
+
+        Operation backup = finish(accepted(postAs("operate", "/backups", "{\"type\": \"INCREMENTAL\"}")));
+
+        assertThat(backup.state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(backup.outcome()).contains("Took backup B1. Finished ApplyRetention.");
+        assertThat(agent("a").backups.jobs(JobAction.TakeBackup.class)).hasSize(1);
+        backupStatus()
+                .andExpect(jsonPath("$.repository").value("/backups"))
+                .andExpect(jsonPath("$.archiving").value(true))
+                .andExpect(jsonPath("$.backups[0].type").value("INCREMENTAL"))
+                .andExpect(jsonPath("$.windows[0].untilLsn").value("0/3000000"))
+                .andExpect(jsonPath("$.running").doesNotExist())
+                .andExpect(jsonPath("$.problems").isEmpty())
+                .andExpect(content().string(not(containsString("SECRET"))));
+        assertThat(backup.toString() + CLUSTERS.events(db)).doesNotContain("SECRET");
+    }
+
+    @Test
+    void showsProgressAndCancelsJob() throws Exception {
+        startWithBackups(BACKUPS);
+        OperationId id = startHeldBackup();
+
+        backupStatus()
+                .andExpect(jsonPath("$.running.operation").value(id.toString()))
+                .andExpect(jsonPath("$.running.progress.node").value(db + "-a"))
+                .andExpect(jsonPath("$.running.progress.percent").value(40));
+        postAs("operate", "/backups", "").andExpect(jsonPath("$.code").value("operation-in-progress"));
+        cancel(id);
+
+        assertThat(finish(id).state()).isEqualTo(OperationState.CANCELLED);
+        assertThat(agent("a").backups.runningJobs()).isEmpty();
+        assertThat(agent("a").backups.jobs(JobAction.ApplyRetention.class)).isEmpty();
+    }
+
+    @Test
+    void anotherControllerContinuesTheSameJob() throws Exception {
+        startWithBackups(BACKUPS);
+        OperationId id = startHeldBackup();
+
+        operations.stop();
+        repository().held.clear();
+
+        assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(agent("a").backups.jobs(JobAction.TakeBackup.class)).hasSize(1);
+    }
+
+    @Test
+    void backupDoesNotBlockFailoverAndIsRepeatedOnNewPrimary() throws Exception {
+        startWithBackups(BACKUPS);
+        OperationId id = startHeldBackup();
+
+        failOver();
+        repository().held.clear();
+
+        assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(CLUSTERS.agent(primary()).backups.jobs(JobAction.TakeBackup.class)).hasSize(1);
+        assertThat(repository().backups).hasSize(1);
+    }
+
+    @Test
+    void backupDoesNotBlockSwitchoverOrDrain() throws Exception {
+        startWithBackups(BACKUPS);
+        startHeldBackup();
+
+        postAs("operate", "/switchover?dryRun=true", "{}").andExpect(status().isOk());
+        mvc.perform(withScope("operate", post("/api/v1/nodes/" + db + "-c/drain?dryRun=true")))
+                .andExpect(status().isOk());
+    }
+
+    @Test
+    void reportsFailedBackupAndDeletesNothing() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().failing.add(JobAction.TakeBackup.class);
+        OperationId id = accepted(postAs("operate", "/backups", ""));
+
+        fastForwardUntil(() -> operation(id).state().isFinal());
+
+        assertThat(operation(id).state()).isEqualTo(OperationState.FAILED);
+        assertThat(agent("a").backups.jobs(JobAction.TakeBackup.class)).hasSize(3);
+        assertThat(agent("a").backups.jobs(JobAction.ApplyRetention.class)).isEmpty();
+        backupStatus().andExpect(jsonPath("$.problems", hasItem(containsString("No space left on device"))));
+    }
+
+    @Test
+    void listsRepositoryThroughAnotherNodeIfAnAgentIsUnreachable() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        agent("b").crash();
+
+        backupStatus()
+                .andExpect(jsonPath("$.backups[0].label").value("B1"))
+                .andExpect(jsonPath("$.problems[0]", containsString("The agent of " + db + "-b is unreachable")));
+    }
+
+    @Test
+    void configuresEveryAgentAndTakesFirstBackupOnce() {
+        startWithBackups(BACKUPS);
+
+        reconcileBackupsUntil(() -> !operationsOfType(BackupOperations.BACKUP).isEmpty());
+        finish(operationsOfType(BackupOperations.BACKUP).getFirst().id());
+        skipTime(Duration.ofMinutes(10));
+        backupReconciler.runOnce();
+
+        assertThat(agents()).allMatch(agent -> agent.backups.archive.equals(Optional.of(new BackupLocation(db, BACKUPS))));
+        assertThat(operationsOfType(BackupOperations.BACKUP)).hasSize(1);
+        assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED");
+        Backup first = repository().backups.getFirst();
+        assertThat(first.type()).isEqualTo(BackupType.FULL);
+        assertThat(gauge("last.completed")).isEqualTo((double) first.completedAt().getEpochSecond());
+        assertThat(gauge("recoverable.until")).isGreaterThan(gauge("last.completed"));
+        assertThat(gauge("last.verified")).isZero();
+        assertThat(gauge("size")).isEqualTo(100);
+        assertThat(gauge("problems")).isZero();
+    }
+
+    @Test
+    void journalsProblemOnlyAfterItHasLasted() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        reconcileBackupsUntil(() -> !events("BACKUPS_ENABLED").isEmpty());
+
+        repository().error = Optional.of("Connection refused");
+        backupReconciler.runOnce();
+        assertThat(events("BACKUPS_DEGRADED")).isEmpty();
+        assertThat(gauge("pending.segments")).isEqualTo(7);
+        assertThat(gauge("problems")).isPositive();
+        backupStatus()
+                .andExpect(jsonPath("$.archiving").value(false))
+                .andExpect(jsonPath("$.problems[0]", containsString("cannot archive WAL: Connection refused")));
+
+        skipTime(Duration.ofMinutes(2));
+        backupReconciler.runOnce();
+        backupReconciler.runOnce();
+        repository().error = Optional.empty();
+        backupReconciler.runOnce();
+
+        assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED", "BACKUPS_DEGRADED", "BACKUPS_RECOVERED");
+        assertThat(operationsOfType(BackupOperations.BACKUP))
+                .as("an unreadable repository is not an empty one")
+                .isEmpty();
+    }
+
+    @Test
+    void removesSettingsFromAllAgentsWhenBackupsAreDisabled() {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        reconcileBackupsUntil(() -> !events("BACKUPS_ENABLED").isEmpty());
+
+        CLUSTERS.declareBackups(db, Optional.empty(), PostgresSettings.Bootstrap.INITDB);
+        backupReconciler.runOnce();
+        assertThat(events("BACKUPS_DISABLED")).as("the servers still archive").isEmpty();
+        reconcileBackupsUntil(() -> !events("BACKUPS_DISABLED").isEmpty());
+
+        assertThat(agents()).allMatch(agent -> agent.backups.archive.isEmpty());
+        assertThat(meters.find("holdfast.backups.size").tag("cluster", db.value()).gauge()).isNull();
+        assertThat(repository().backups).hasSize(1);
+    }
+
+    @Test
+    void schedulesContinueAfterFailover() {
+        BackupSchedule hourly = new BackupSchedule(
+                Optional.empty(), Optional.of("0 * * * *"), Optional.empty(), Optional.of("0 * * * *"), "Europe/Berlin");
+        startWithBackups(new BackupSettings(BACKUPS.repository(), hourly, BackupRetention.DEFAULT, Optional.empty()));
+        repository().add(BackupType.FULL, Optional.empty());
+        scheduler.runOnce();
+        failOver();
+
+        skipTime(Duration.ofHours(1));
+        runUntil(() -> {
+            scheduler.runOnce();
+            return repository().backups.size() > 1 && !events("BACKUP_VERIFIED").isEmpty();
+        });
+
+        assertThat(repository().backups.get(1).type()).isEqualTo(BackupType.DIFFERENTIAL);
+        assertThat(CLUSTERS.agent(primary()).backups.jobs(JobAction.TakeBackup.class)).isNotEmpty();
+        assertThat(operationsOfType(BackupOperations.BACKUP).getFirst().startedBy())
+                .isEqualTo("schedule/backups/" + db + "/differential");
+    }
+
+    @Test
+    void verifiesOnStandbyAndKeepsTheLastReport() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+
+        Operation passed = finish(accepted(postAs("operate", "/backups/verifications", "{\"target\": {\"lsn\": \"0/2000000\"}}")));
+
+        assertThat(passed.state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(agent("b").backups.jobs(JobAction.VerifyBackup.class))
+                .extracting(request -> ((JobAction.VerifyBackup) request.action()).target().describe())
+                .containsExactly("LSN 0/2000000");
+        backupStatus()
+                .andExpect(jsonPath("$.lastVerification.backup").value("B1"))
+                .andExpect(jsonPath("$.lastVerification.restoreDuration").value("3s"))
+                .andExpect(jsonPath("$.problems").isEmpty());
+
+        repository().failing.add(JobAction.VerifyBackup.class);
+        Operation failed = finish(accepted(postAs("operate", "/backups/verifications", "")));
+
+        assertThat(failed.state()).isEqualTo(OperationState.FAILED);
+        assertThat(events("BACKUP_VERIF.*")).containsExactly("BACKUP_VERIFIED", "BACKUP_VERIFICATION_FAILED");
+        backupStatus().andExpect(jsonPath("$.problems[0]").value("The last verification failed. File base/1/1259 is damaged."));
+    }
+
+    @Test
+    void takesListsAndDeletesSnapshot() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        String snapshot = "/api/v1/snapshots/" + db + "/before-upgrade";
+
+        finish(accepted(takeSnapshot("before-upgrade")));
+
+        read("/api/v1/snapshots?cluster=" + db)
+                .andExpect(jsonPath("$.items.length()").value(1))
+                .andExpect(jsonPath("$.items[0].label").value("B2"))
+                .andExpect(jsonPath("$.items[0].type").value("FULL"));
+        takeSnapshot("before-upgrade").andExpect(jsonPath("$.code").value("snapshot-exists"));
+        takeSnapshot("Not A Label").andExpect(jsonPath("$.errors[0].field").value("name"));
+        mvc.perform(withScope("operate", delete(snapshot))).andExpect(status().isForbidden());
+
+        Operation deletion = finish(accepted(mvc.perform(withScope("admin", delete(snapshot)))));
+
+        assertThat(deletion.state()).isEqualTo(OperationState.SUCCEEDED);
+        read("/api/v1/snapshots?cluster=" + db).andExpect(jsonPath("$.items").isEmpty());
+        mvc.perform(withScope("admin", delete(snapshot))).andExpect(jsonPath("$.code").value("snapshot-not-found"));
+    }
+
+    @Test
+    void replaysSnapshotRequestAfterTheSnapshotExists() throws Exception {
+        startWithBackups(BACKUPS);
+        MockHttpServletRequestBuilder request = withBody(
+                        "{\"cluster\": \"%s\", \"name\": \"one\"}".formatted(db), withScope("operate", post("/api/v1/snapshots")))
+                .header("Idempotency-Key", "snapshot-" + db);
+        OperationId id = finish(accepted(mvc.perform(request))).id();
+
+        assertThat(accepted(mvc.perform(request))).isEqualTo(id);
+    }
+}

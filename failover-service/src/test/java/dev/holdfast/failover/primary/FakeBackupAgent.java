@@ -1,0 +1,198 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.api.backup.ArchiveStatus;
+import dev.holdfast.api.backup.BackupAgentApi;
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.backup.JobRequest;
+import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.VerificationReport;
+import dev.holdfast.model.backup.WalRange;
+import dev.holdfast.model.postgres.Lsn;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.client.HttpClientErrorException;
+import java.nio.charset.StandardCharsets;
+
+/** The backup API of a {@link FakeAgent}. A job finishes when it is polled, unless the test holds it. */
+final class FakeBackupAgent implements BackupAgentApi {
+
+    /** The storage that the nodes of a cluster share, and the faults of their jobs. */
+    static final class Repository {
+
+        private final InstantSource clock;
+        final List<Backup> backups = new CopyOnWriteArrayList<>();
+        /** Jobs of these types keep running. */
+        final Set<Class<? extends JobAction>> held = ConcurrentHashMap.newKeySet();
+        /** Jobs of these types fail. */
+        final Set<Class<? extends JobAction>> failing = ConcurrentHashMap.newKeySet();
+
+        volatile Optional<String> error = Optional.empty();
+
+        Repository(InstantSource clock) {
+            this.clock = clock;
+        }
+
+        /** Adds a backup that ended a minute ago. The nth backup lies in the nth WAL segment. */
+        synchronized Backup add(BackupType type, Optional<String> snapshot) {
+            int number = backups.size() + 1;
+            long start = number * BackupCatalog.DEFAULT_SEGMENT_SIZE;
+            Instant completedAt = clock.instant().minusSeconds(60);
+            backups.add(new Backup(
+                    "B" + number,
+                    type,
+                    completedAt.minusSeconds(10),
+                    completedAt,
+                    1,
+                    new Lsn(start),
+                    new Lsn(start + 100),
+                    1000,
+                    100,
+                    List.of(),
+                    snapshot,
+                    Optional.empty(),
+                    Optional.empty()));
+            return backups.getLast();
+        }
+
+        synchronized BackupCatalog catalog() {
+            return backups.isEmpty()
+                    ? BackupCatalog.EMPTY
+                    : new BackupCatalog(
+                            Optional.of("1"),
+                            BackupCatalog.DEFAULT_SEGMENT_SIZE,
+                            backups,
+                            List.of(new WalRange(1, 1, backups.size() + 1, clock.instant().minusSeconds(10))),
+                            List.of());
+        }
+    }
+
+    private final FakeAgent agent;
+    private final Map<UUID, JobStatus> statuses = new HashMap<>();
+    private final Map<UUID, JobRequest> requests = new LinkedHashMap<>();
+    final Repository repository;
+    /** The timeline of the recovered data, by job. */
+    final Map<UUID, Integer> staged = new ConcurrentHashMap<>();
+
+    volatile Optional<BackupLocation> archive = Optional.empty();
+
+    FakeBackupAgent(FakeAgent agent, Repository repository) {
+        this.agent = agent;
+        this.repository = repository;
+    }
+
+    /** Returns the request of each distinct job of this type, oldest first. */
+    synchronized List<JobRequest> jobs(Class<? extends JobAction> type) {
+        return requests.values().stream().filter(request -> type.isInstance(request.action())).toList();
+    }
+
+    @Override
+    public ArchiveStatus configureArchive(BackupLocation location) {
+        agent.requireReachable();
+        archive = Optional.of(location);
+        return new ArchiveStatus(agent.isArchiving(), repository.error.isPresent() ? 7 : 0, repository.error);
+    }
+
+    @Override
+    public ArchiveStatus removeArchive() {
+        agent.requireReachable();
+        boolean archiving = agent.isArchiving();
+        archive = archive.filter(_ -> archiving);
+        return new ArchiveStatus(archiving, 0, Optional.empty());
+    }
+
+    @Override
+    public BackupCatalog catalog(BackupLocation location) {
+        agent.requireReachable();
+        repository.error.ifPresent(error -> {
+            throw new HttpClientErrorException(
+                    HttpStatus.CONFLICT, "", error.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+        });
+        return repository.catalog();
+    }
+
+    @Override
+    public synchronized JobStatus runJob(UUID id, JobRequest request) {
+        agent.requireReachable();
+        requests.putIfAbsent(id, request);
+        return statuses.compute(
+                id, (_, known) -> known == null || known.state() == JobStatus.State.RUNNING ? run(id, request.action()) : known);
+    }
+
+    private JobStatus run(UUID id, JobAction action) {
+        if (repository.held.contains(action.getClass())) {
+            return new JobStatus(id, JobStatus.State.RUNNING, "Copying", Optional.of(40), Optional.empty());
+        }
+        boolean fails = repository.failing.contains(action.getClass());
+        if (action instanceof JobAction.VerifyBackup) {
+            return verify(id, fails ? List.of("File base/1/1259 is damaged.") : List.of());
+        }
+        return fails
+                ? JobStatus.of(id, JobStatus.State.FAILED, "No space left on device")
+                : JobStatus.of(id, JobStatus.State.SUCCEEDED, apply(id, action));
+    }
+
+    private String apply(UUID id, JobAction action) {
+        if (action instanceof JobAction.TakeBackup(var type, var snapshot)) {
+            return "Took backup " + repository.add(type, snapshot).label() + ".";
+        }
+        if (action instanceof JobAction.ReleaseSnapshot(var name)) {
+            repository.backups.replaceAll(
+                    backup -> backup.withSnapshot(backup.snapshot().filter(other -> !other.equals(name))));
+        } else if (action instanceof JobAction.StageRestore restore) {
+            staged.put(id, Math.max(1, restore.reservedTimeline()) + 1);
+        }
+        return "Finished " + action.getClass().getSimpleName() + ".";
+    }
+
+    private JobStatus verify(UUID id, List<String> problems) {
+        Instant now = repository.clock.instant();
+        if (problems.isEmpty()) {
+            repository.backups.replaceAll(backup -> backup.withVerifiedAt(Optional.of(now)));
+        }
+        VerificationReport report = new VerificationReport(
+                now,
+                Optional.of(repository.backups.getLast().label()),
+                Optional.of(Duration.ofSeconds(3)),
+                Duration.ofSeconds(5),
+                Optional.of(new Lsn(1 << 25)),
+                Optional.of(now),
+                List.of("The WAL is continuous."),
+                problems);
+        return new JobStatus(
+                id,
+                problems.isEmpty() ? JobStatus.State.SUCCEEDED : JobStatus.State.FAILED,
+                problems.isEmpty() ? "Verified." : problems.getFirst(),
+                Optional.empty(),
+                Optional.of(report));
+    }
+
+    @Override
+    public synchronized JobStatus cancelJob(UUID id) {
+        agent.requireReachable();
+        JobStatus canceled = JobStatus.of(id, JobStatus.State.CANCELED, "Canceled.");
+        staged.remove(id);
+        statuses.put(id, canceled);
+        return canceled;
+    }
+
+    @Override
+    public synchronized List<JobStatus> runningJobs() {
+        agent.requireReachable();
+        return statuses.values().stream().filter(status -> status.state() == JobStatus.State.RUNNING).toList();
+    }
+}

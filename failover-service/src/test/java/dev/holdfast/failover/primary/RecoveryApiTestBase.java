@@ -1,0 +1,163 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.model.backup.BackupRepository;
+import dev.holdfast.model.backup.BackupRetention;
+import dev.holdfast.model.backup.BackupSchedule;
+import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.StepState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.ResultActions;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+import dev.holdfast.platform.reconciler.Controller;
+import org.springframework.beans.factory.annotation.Qualifier;
+
+/** Base class for tests of backups and restores. Their controllers run only when the test steps them. */
+abstract class RecoveryApiTestBase extends FailoverApiTestBase {
+
+    static final BackupSettings BACKUPS = new BackupSettings(
+            new BackupRepository(Optional.of("/backups"), Optional.empty(), Optional.of("SECRET-0123456789")),
+            BackupSchedule.DEFAULT,
+            BackupRetention.DEFAULT,
+            Optional.empty());
+
+    @Autowired
+    @Qualifier("operationController")
+    Controller<OperationId> operations;
+
+    @Autowired
+    @Qualifier("backupReconciler")
+    Controller<ClusterId> backupReconciler;
+
+    @Autowired
+    @Qualifier("backupScheduler")
+    Controller<String> scheduler;
+
+    private Duration skippedTime = Duration.ZERO;
+
+    @BeforeEach
+    void stopControllers() {
+        List.of(operations, backupReconciler, scheduler).forEach(Controller::stop);
+    }
+
+    /** Other test classes share the clock and the controllers. */
+    @AfterEach
+    void restoreControllers() {
+        stopControllers();
+        CLUSTERS.advanceClock(skippedTime.negated());
+        List.of(operations, backupReconciler, scheduler).forEach(Controller::start);
+    }
+
+    void skipTime(Duration time) {
+        skippedTime = skippedTime.plus(time);
+        CLUSTERS.advanceClock(time);
+    }
+
+    /** Declares backups, and waits until every server archives. The primary is a. */
+    void startWithBackups(BackupSettings settings) {
+        CLUSTERS.declareBackups(db, Optional.of(settings), PostgresSettings.Bootstrap.INITDB);
+        reconcileUntil(() -> CLUSTERS.isFullyRecovered(db) && agents().stream().allMatch(FakeAgent::isArchiving));
+    }
+
+    FakeAgent agent(String letter) {
+        return CLUSTERS.agent(db, letter);
+    }
+
+    List<FakeAgent> agents() {
+        return FakeClusters.nodes(db).stream().map(CLUSTERS::agent).toList();
+    }
+
+    FakeBackupAgent.Repository repository() {
+        return agent("a").backups.repository;
+    }
+
+    NodeId primary() {
+        return CLUSTERS.primary(db).record().primaryState().primary();
+    }
+
+    /** Crashes a, and waits until another node has replaced it, without advancing any operation. */
+    void failOver() {
+        agent("a").crash();
+        CLUSTERS.setVerdict(db, agent("a").node, HealthStatus.UNHEALTHY);
+        reconcileUntil(() -> !primary().equals(agent("a").node) && CLUSTERS.phase(db) == FailoverPhase.STEADY);
+    }
+
+    /** Steps the operations and the failover controller. */
+    void runUntil(BooleanSupplier condition) {
+        reconcileUntil(() -> {
+            operations.runOnce();
+            return condition.getAsBoolean();
+        });
+    }
+
+    Operation finish(OperationId id) {
+        runUntil(() -> operation(id).state().isFinal());
+        return operation(id);
+    }
+
+    /** Like {@link #runUntil}, but time passes quickly, so that retry delays and limits for unreachable agents end. */
+    void fastForwardUntil(BooleanSupplier condition) {
+        runUntil(() -> {
+            if (!condition.getAsBoolean()) {
+                skipTime(Duration.ofSeconds(4));
+            }
+            return condition.getAsBoolean();
+        });
+    }
+
+    static Operation operation(OperationId id) {
+        return CLUSTERS.store.read(view -> view.operation(id).orElseThrow());
+    }
+
+    static StepState stateOf(OperationId id, String step) {
+        return operation(id).steps().stream()
+                .filter(candidate -> candidate.id().equals(step))
+                .findFirst()
+                .orElseThrow()
+                .state();
+    }
+
+    List<Operation> operationsOfType(String type) {
+        return CLUSTERS.store.read(view -> view.operationsOfType(type, Optional.of(db), Optional.empty(), 100));
+    }
+
+    static OperationId accepted(ResultActions response) throws Exception {
+        String location = response.andExpect(status().isAccepted()).andReturn().getResponse().getHeader("Location");
+        String path = Objects.requireNonNull(location);
+        return new OperationId(UUID.fromString(path.substring(path.lastIndexOf('/') + 1)));
+    }
+
+    void cancel(OperationId id) throws Exception {
+        mvc.perform(withScope("operate", post("/api/v1/operations/" + id + "/cancel")))
+                .andExpect(status().isAccepted());
+    }
+
+    ResultActions read(String path) throws Exception {
+        return mvc.perform(withScope("read", get(path)));
+    }
+
+    /** Returns the names of the cluster's events that match the pattern, oldest first. */
+    List<String> events(String pattern) {
+        return CLUSTERS.events(db).stream()
+                .map(event -> event.entry().typeName())
+                .filter(name -> name.matches(pattern))
+                .toList();
+    }
+}
