@@ -1,5 +1,7 @@
 package dev.holdfast.region;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -7,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.holdfast.platform.operation.CronSchedules;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.region", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -32,8 +35,8 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage("dev.holdfast.region.declaration", "dev.holdfast.region.safety")
             .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(PURE_PACKAGES);
+            // CronSchedules only parses text, and validation must accept exactly what the scheduler does.
+            .onlyDependOnClassesThat(resideInAnyPackage(PURE_PACKAGES).or(equivalentTo(CronSchedules.class)));
 
     @ArchTest
     static final ArchRule synchronizationDecisionsArePure = noClasses()

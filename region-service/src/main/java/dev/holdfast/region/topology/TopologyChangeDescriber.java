@@ -111,7 +111,7 @@ final class TopologyChangeDescriber {
         return changes;
     }
 
-    /** Returns the secrets of the health check and the hooks by field path. */
+    /** Returns the secrets of the health check, the hooks and the backup repository by field path. */
     private static Map<String, String> secrets(ClusterSettings settings) {
         Map<String, String> secrets = new LinkedHashMap<>();
         settings.check().authorization().ifPresent(secret -> secrets.put("check.authorization", secret));
@@ -124,6 +124,9 @@ final class TopologyChangeDescriber {
         settings.hooks()
                 .forEach(hook -> hook.authorization()
                         .ifPresent(secret -> secrets.put("failover.hooks[" + hook.name() + "].authorization", secret)));
+        settings.backup()
+                .flatMap(backup -> backup.repository().encryptionKey())
+                .ifPresent(secret -> secrets.put("postgresql.backup.repository.encryptionKey", secret));
         settings.backup()
                 .flatMap(backup -> backup.repository().s3())
                 .flatMap(S3Bucket::secretAccessKey)

@@ -54,6 +54,13 @@ final class DocumentFuzzer {
                                     "flapping": {"limit": 3, "window": "1h"},
                                     "hooks": [{"name": "ask", "url": "http://10.0.0.1:9900/ask", "when": "BEFORE",
                                                "timeout": "2s", "onFailure": "ABORT", "authorization": "Bearer it"}]},
+                       "bootstrap": "INITDB",
+                       "backup": {"repository": {"s3": {"endpoint": "https://s3.example.com", "bucket": "backups",
+                                                        "region": "eu", "path": "/orders", "pathStyle": true,
+                                                        "accessKeyId": "id", "secretAccessKey": "secret"},
+                                                 "encryptionKey": "0123456789abcdef"},
+                                  "schedule": {"full": "0 1 * * 0", "verification": "@daily", "timeZone": "UTC"},
+                                  "retention": {"fullBackups": 2}, "parallelism": 2},
                        "listeners": {"readWrite": 5000, "readOnly": 5001, "holdTimeout": "30s", "connectTimeout": "1s",
                                      "idleTimeout": "0s", "maxConnections": 1000, "maximumLag": 16777216}},
                      "nodes": [
