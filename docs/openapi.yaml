@@ -25,6 +25,10 @@ tags:
   description: "Inspect or replace a primary, and read failover reports."
 - name: "PostgreSQL"
   description: "Manage server configuration and reinitialize standbys."
+- name: "Backups"
+  description: "Take and verify backups, and see which times are recoverable."
+- name: "Restores"
+  description: "Restore to a point in time, in place or as a new cluster."
 - name: "Spares"
   description: "Manage the spare nodes of N+1 clusters."
 - name: "Traffic"
@@ -35,12 +39,18 @@ tags:
   description: "Restrict changes to routing controls."
 - name: "Evacuations"
   description: "Move traffic and primaries out of a region, and fail back."
+- name: "DR plans"
+  description: "Declare, assess and execute disaster recovery plans."
+- name: "Drills"
+  description: "Test DR plans and compare the results with their objectives."
 - name: "Hosts"
   description: "Register the machines that run application instances."
 - name: "Applications"
   description: "Declare where an application runs and how it scales."
 - name: "Deployments"
   description: "Roll releases out and back."
+- name: "Snapshots"
+  description: "Keep named database snapshots, and export or import the state of the control plane."
 - name: "Journal"
   description: "Audit and follow state changes."
 - name: "Gateway"
@@ -280,6 +290,110 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/applications/{id}/regions/{region}/scale:
+    get:
+      tags:
+      - "Applications"
+      summary: "Get the instance count in a region"
+      operationId: "getApplicationScale"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Application ID."
+        example: "shop"
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApplicationScale"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Applications"
+      summary: "Set the instance count in a region"
+      description: "Changes `nodes` in the declaration of the application, or `scaling.min` if the region is autoscaled."
+      operationId: "scaleApplication"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Application ID."
+        example: "shop"
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ApplicationScale"
+            example:
+              nodes: 3
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\n```"
+      responses:
+        "200":
+          description: "The new count"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApplicationScale"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
@@ -539,6 +653,148 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
+  /api/v1/clusters/{id}/backups:
+    get:
+      tags:
+      - "Backups"
+      summary: "Get backups and recovery windows"
+      description: "Lists the repository, and includes the state of WAL archiving and the progress of a running backup."
+      operationId: "getBackups"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BackupStatus"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    post:
+      tags:
+      - "Backups"
+      summary: "Take a backup"
+      description: "Backs up the primary and then applies retention. Cancel it like any other operation."
+      operationId: "takeBackup"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BackupRequest"
+            example:
+              type: "FULL"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/backups/verifications:
+    post:
+      tags:
+      - "Backups"
+      summary: "Verify a backup"
+      description: "Restores into an isolated scratch instance on a standby, and checks WAL continuity, file checksums, the LSN reached, amcheck and the cluster's consistency queries."
+      operationId: "verifyBackup"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BackupVerificationRequest"
+            example:
+              target: {}
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
   /api/v1/clusters/{id}/cache/purge:
     post:
       tags:
@@ -696,6 +952,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Cluster ID."
         example: "db"
+      - name: "primary"
+        in: "query"
+        description: "The current primary, after a restore. Required for a webhook cluster."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -2085,6 +2348,472 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
+  /api/v1/dr-plans:
+    get:
+      tags:
+      - "DR plans"
+      summary: "List DR plans"
+      description: "Sorted by ID."
+      operationId: "listDrPlans"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageDrPlanView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/dr-plans/{id}:
+    get:
+      tags:
+      - "DR plans"
+      summary: "Get a DR plan"
+      operationId: "getDrPlan"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "DR plan ID."
+        example: "move-primary"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrPlanView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "DR plans"
+      summary: "Create or replace a DR plan"
+      description: "A secret that is sent as `***` is retained. Rejected while the plan is executed or drilled live."
+      operationId: "putDrPlan"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "DR plan ID."
+        example: "move-primary"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DrPlanDeclaration"
+            example:
+              description: "Move the primary of db to a standby."
+              objectives:
+                rto: "5m"
+                rpo: "0s"
+              steps:
+              - id: "approve"
+                approval:
+                  message: "Writes will pause briefly."
+              - id: "promote"
+                switchover:
+                  cluster: "db"
+                retries: 1
+              - id: "settle"
+                wait: "10s"
+              - id: "notify"
+                http:
+                  url: "https://status.example.com/hooks/dr"
+                  skipInDrills: true
+              drills:
+                schedules:
+                - mode: "DRY_RUN"
+                  cron: "0 6 * * *"
+        required: true
+      responses:
+        "200":
+          description: "The updated plan"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrPlanView"
+        "201":
+          description: "The new plan"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrPlanView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "DR plans"
+      summary: "Delete a DR plan"
+      description: "Its drill reports are kept."
+      operationId: "deleteDrPlan"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "DR plan ID."
+        example: "move-primary"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/dr-plans/{id}/executions:
+    post:
+      tags:
+      - "DR plans"
+      summary: "Execute a DR plan"
+      description: "Runs the plan on the real system, whatever its readiness, and undoes nothing. A plan that allows data loss or has a restore step requires the scope `admin` and a reason."
+      operationId: "executeDrPlan"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "DR plan ID."
+        example: "move-primary"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ExecutionRequest"
+            example:
+              reason: "Storage of the primary is failing"
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/dr-plans/move-primary {\"objectives\": {\"rto\": \"1m\", \"rpo\": \"0s\"}, \"steps\": [{\"id\": \"promote\", \"switchover\": {\"cluster\": \"db\"}}]}\n```"
+      responses:
+        "200":
+          description: "Dry run: the operation that would start"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/dr-plans/{id}/readiness:
+    get:
+      tags:
+      - "DR plans"
+      summary: "Assess the readiness of a DR plan"
+      description: "Checks capacity, replication lag, backup age and failover readiness now."
+      operationId: "getDrPlanReadiness"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "DR plan ID."
+        example: "move-primary"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrPlanReadiness"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/dr-plans/{id}/runbook:
+    get:
+      tags:
+      - "DR plans"
+      summary: "Get a DR plan as a Markdown runbook"
+      operationId: "getDrPlanRunbook"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "DR plan ID."
+        example: "move-primary"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            text/markdown;charset=UTF-8:
+              schema:
+                type: "string"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/drills:
+    get:
+      tags:
+      - "Drills"
+      summary: "List drills"
+      description: "Returns the newest first. The last 50 reports of each plan and mode are kept."
+      operationId: "listDrills"
+      parameters:
+      - name: "plan"
+        in: "query"
+        description: "Filters by DR plan ID."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageDrillReport"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    post:
+      tags:
+      - "Drills"
+      summary: "Start a drill"
+      description: "A live drill changes the real system, and is rejected with `incident-in-progress` during an incident. `If-Match` applies to the plan."
+      operationId: "startDrill"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DrillRequest"
+            example:
+              plan: "move-primary"
+              mode: "DRY_RUN"
+              reason: "Quarterly review"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/dr-plans/move-primary {\"objectives\": {\"rto\": \"1m\", \"rpo\": \"0s\"}, \"steps\": [{\"id\": \"promote\", \"switchover\": {\"cluster\": \"db\"}}]}\n```"
+      responses:
+        "200":
+          description: "Dry run: the drill that would start"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrillReport"
+        "202":
+          description: "Started; poll the URL in Location for the report"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrillReport"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/drills/{id}:
+    get:
+      tags:
+      - "Drills"
+      summary: "Get a drill report"
+      description: "Compares the measured RTO and RPO with the objectives. To cancel a drill or approve a step, use `/api/v1/operations` with the same ID."
+      operationId: "getDrill"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Drill ID, returned when the drill starts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrillReport"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
   /api/v1/evacuations:
     get:
       tags:
@@ -4187,7 +4916,7 @@ paths:
       tags:
       - "Operations"
       summary: "Cancel an operation"
-      description: "A draining node is enabled again, and a restarting node is returned to service first. No further nodes are changed."
+      description: "A draining node is enabled again, and a restarting node is returned to service first. No further nodes are changed. A DR plan starts no further steps, and a live drill undoes its changes."
       operationId: "cancelOperation"
       parameters:
       - name: "id"
@@ -4233,9 +4962,9 @@ paths:
     post:
       tags:
       - "Operations"
-      summary: "Confirm a manual restart"
-      description: "A rolling restart without a restart hook waits for this after each node."
-      operationId: "confirmManualRestart"
+      summary: "Confirm a waiting step"
+      description: "Approves a step of a DR plan, or confirms a restart if the cluster has no restart hook."
+      operationId: "confirmOperationStep"
       parameters:
       - name: "id"
         in: "path"
@@ -4645,6 +5374,137 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
+  /api/v1/restores:
+    get:
+      tags:
+      - "Restores"
+      summary: "List restores"
+      description: "Returns the most recently changed first."
+      operationId: "listRestores"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Cursor from `next` of the previous page."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    post:
+      tags:
+      - "Restores"
+      summary: "Restore a cluster"
+      description: "Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data keeps serving until recovery has reached the target, and requires `confirm` except in a dry run. Requires the `admin` scope."
+      operationId: "startRestore"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreRequest"
+            example:
+              cluster: "db"
+              target: {}
+        required: true
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured, cluster-not-ready, no-primary or operation-in-progress"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/restores/{id}:
+    get:
+      tags:
+      - "Restores"
+      summary: "Get a restore"
+      description: "Includes the progress of recovery. Cancel a restore like any other operation."
+      operationId: "getRestore"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the restore starts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
   /api/v1/routing-controls:
     get:
       tags:
@@ -5226,6 +6086,222 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
+  /api/v1/snapshots:
+    get:
+      tags:
+      - "Snapshots"
+      summary: "List database snapshots"
+      description: "Returns the oldest first."
+      operationId: "listSnapshots"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageBackup"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    post:
+      tags:
+      - "Snapshots"
+      summary: "Take a database snapshot"
+      description: "Takes a full backup that retention never deletes. Restore it with `target.snapshot`."
+      operationId: "takeSnapshot"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SnapshotRequest"
+            example:
+              cluster: "db"
+              name: "before-upgrade"
+        required: true
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/snapshots/control-plane:
+    get:
+      tags:
+      - "Snapshots"
+      summary: "Export the control plane's state"
+      description: "Returns all declarations and resources at one revision as gzip-compressed JSON. The file contains secrets, so this requires the scope `admin`."
+      operationId: "exportControlPlane"
+      responses:
+        "200":
+          description: "The snapshot file"
+          content:
+            application/gzip:
+              schema:
+                type: "string"
+                format: "binary"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Snapshots"
+      summary: "Import the control plane's state"
+      description: "Adds an exported snapshot to the store in one transaction. Active-passive clusters stay blocked until `POST /api/v1/clusters/{id}/failover/acknowledge` adopts their current primary. Unfinished deployments and evacuations are paused."
+      operationId: "importControlPlane"
+      parameters:
+      - name: "merge"
+        in: "query"
+        description: "Allows a store that has declarations. They are kept, and the rest is added."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/gzip:
+            schema:
+              type: "string"
+              format: "binary"
+        required: true
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SnapshotImportView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          description: "The file exceeds 32 MiB, or the `max-body` setting of the API proxy"
+          content:
+            application/problem+json: {}
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/snapshots/{cluster}/{name}:
+    delete:
+      tags:
+      - "Snapshots"
+      summary: "Delete a database snapshot"
+      description: "Removes the name and applies retention, which deletes the backup unless it is still needed."
+      operationId: "deleteSnapshot"
+      parameters:
+      - name: "cluster"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+        description: "Snapshot name."
+        example: "before-upgrade"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
   /api/v1/status:
     get:
       tags:
@@ -5569,6 +6645,17 @@ components:
             type: "string"
             example: "16/B374D848"
           description: "Flush LSN of each connected standby, by node ID."
+    ApplicationScale:
+      type: "object"
+      properties:
+        nodes:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Number of instances, or their minimum if the region is autoscaled."
+      required:
+      - "nodes"
     ApplicationSettings:
       type: "object"
       properties:
@@ -5654,6 +6741,189 @@ components:
       required:
       - "sha256"
       - "url"
+    Backup:
+      type: "object"
+      properties:
+        label:
+          type: "string"
+          description: "Name in the repository."
+        type:
+          type: "string"
+          enum:
+          - "FULL"
+          - "DIFFERENTIAL"
+          - "INCREMENTAL"
+          description: "Backup type."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        completedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time, which may be rounded down to a second."
+        timeline:
+          type: "integer"
+          format: "int32"
+          description: "Timeline on which it was taken."
+        startLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which replay starts."
+        stopLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN from which a restored copy is consistent."
+        databaseBytes:
+          type: "integer"
+          format: "int64"
+          description: "Size of the restored data, in bytes."
+        repositoryBytes:
+          type: "integer"
+          format: "int64"
+          description: "Space that it adds to the repository, in bytes."
+        dependsOn:
+          type: "array"
+          items:
+            type: "string"
+          description: "Labels of the backups that hold its unchanged files."
+        snapshot:
+          type: "string"
+          description: "Name under which it is exempt from retention, if any."
+        verifiedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of its last successful restore verification, if any."
+        job:
+          type: "string"
+          description: "ID of the agent job that took it. Absent if Holdfast did not take it."
+    BackupRepository:
+      type: "object"
+      properties:
+        directory:
+          type: "string"
+          description: "Absolute path at which every node sees the same storage. Set either this or `s3`."
+        s3:
+          $ref: "#/components/schemas/S3Bucket"
+          description: "S3-compatible bucket. Requires pgBackRest."
+        encryptionKey:
+          type: "string"
+          description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
+    BackupRequest:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "FULL"
+          - "DIFFERENTIAL"
+          - "INCREMENTAL"
+          description: "Backup type. Without pgBackRest, every backup is full. Defaults to `FULL`."
+    BackupRetention:
+      type: "object"
+      properties:
+        fullBackups:
+          type: "integer"
+          format: "int32"
+          maximum: 10000
+          minimum: 1
+          description: "Number of full backups that are kept with all later backups and WAL. Snapshots and the last verified backup are kept in addition. Defaults to `2`."
+    BackupSchedule:
+      type: "object"
+      properties:
+        full:
+          type: "string"
+          description: "Cron expression for full backups, such as `0 1 * * 0`. Defaults to none."
+        differential:
+          type: "string"
+          description: "Cron expression for backups of the changes since the last full backup. Defaults to none."
+        incremental:
+          type: "string"
+          description: "Cron expression for backups of the changes since the last backup. Defaults to none."
+        verification:
+          type: "string"
+          description: "Cron expression for restore verifications. Defaults to none."
+        timeZone:
+          type: "string"
+          maxLength: 100
+          minLength: 0
+          description: "IANA time zone of the expressions. Defaults to `UTC`."
+    BackupSettings:
+      type: "object"
+      properties:
+        repository:
+          $ref: "#/components/schemas/BackupRepository"
+          description: "Location of the backups and the archived WAL."
+        schedule:
+          $ref: "#/components/schemas/BackupSchedule"
+          description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
+        retention:
+          $ref: "#/components/schemas/BackupRetention"
+          description: "How many backups are kept."
+        parallelism:
+          type: "integer"
+          format: "int32"
+          description: "Number of pgBackRest processes. Defaults to one per CPU core, up to 4."
+      required:
+      - "repository"
+    BackupStatus:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        repository:
+          type: "string"
+          description: "Path or URL of the repository."
+        archiving:
+          type: "boolean"
+          description: "Whether the primary archives WAL and its last attempt succeeded."
+        pendingSegments:
+          type: "integer"
+          format: "int32"
+          description: "Completed WAL files that the primary has not archived yet. Absent if it is unreachable."
+        backups:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Backup"
+          description: "Backups in the repository, oldest first."
+        windows:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RecoveryWindow"
+          description: "Periods to which the cluster can be restored."
+        lastVerification:
+          $ref: "#/components/schemas/VerificationReport"
+          description: "Report of the last restore verification, if any."
+        running:
+          $ref: "#/components/schemas/BackupStatusRunningBackup"
+          description: "Backup, verification or snapshot deletion in progress, if any."
+        problems:
+          type: "array"
+          items:
+            type: "string"
+          description: "Conditions that need attention. Empty if there are none."
+    BackupStatusRunningBackup:
+      type: "object"
+      properties:
+        operation:
+          type: "string"
+          format: "uuid"
+          description: "Operation ID, with which it can be canceled."
+        type:
+          type: "string"
+          description: "Operation type."
+        progress:
+          $ref: "#/components/schemas/JobProgress"
+          description: "Progress of the running job. Absent if its agent reports none."
+    BackupVerificationRequest:
+      type: "object"
+      properties:
+        target:
+          $ref: "#/components/schemas/RecoveryTarget"
+          description: "Point to which the scratch instance is restored. Defaults to the end of the archive."
     Balancing:
       type: "object"
       properties:
@@ -5883,6 +7153,9 @@ components:
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Node that was restarted. Required if several are waiting; recommended so that a retry cannot confirm the next node."
+        step:
+          type: "string"
+          description: "ID of the waiting step, such as an approval of a DR plan. An alternative to `node`."
     ConsistencyCheck:
       type: "object"
       properties:
@@ -6130,6 +7403,322 @@ components:
           description: "Record type that the response must contain. Defaults to `A`."
       required:
       - "name"
+    DrPlanDeclaration:
+      type: "object"
+      properties:
+        description:
+          type: "string"
+          description: "What the plan recovers from."
+        objectives:
+          $ref: "#/components/schemas/DrPlanDeclarationObjectives"
+          description: "Targets that drills are measured against."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrStep"
+          maxItems: 100
+          minItems: 0
+          description: "Steps of the recovery."
+        drills:
+          $ref: "#/components/schemas/DrillSettings"
+          description: "Limits and schedules of drills."
+      required:
+      - "objectives"
+      - "steps"
+    DrPlanDeclarationObjectives:
+      type: "object"
+      properties:
+        rto:
+          type: "string"
+          example: "500ms"
+          description: "Recovery time objective, which is how long the plan may take."
+        rpo:
+          type: "string"
+          example: "500ms"
+          description: "Recovery point objective, which is the period of acknowledged writes that may be lost."
+        backupAge:
+          type: "string"
+          example: "500ms"
+          description: "Age of the newest backup above which a restore step is at risk. Defaults to `48h`."
+      required:
+      - "rpo"
+      - "rto"
+    DrPlanReadiness:
+      type: "object"
+      properties:
+        status:
+          type: "string"
+          enum:
+          - "READY"
+          - "AT_RISK"
+          - "UNKNOWN"
+          - "NOT_READY"
+          description: "Worst status of the checks. `UNKNOWN` means that a query failed."
+        assessedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the assessment."
+        checks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrPlanReadinessCheck"
+          description: "Checks of the steps. Waits, approvals and HTTP calls have none."
+    DrPlanReadinessCheck:
+      type: "object"
+      properties:
+        step:
+          type: "string"
+          description: "Step ID."
+        type:
+          type: "string"
+          enum:
+          - "REFERENCES"
+          - "CAPACITY"
+          - "LAG"
+          - "BACKUP_AGE"
+          - "FAILOVER"
+          description: "What was checked."
+        status:
+          type: "string"
+          enum:
+          - "READY"
+          - "AT_RISK"
+          - "UNKNOWN"
+          - "NOT_READY"
+          description: "Result of the check."
+        detail:
+          type: "string"
+          description: "Evidence for the result."
+    DrPlanView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "lose-eu"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "DR plan ID."
+        declaration:
+          $ref: "#/components/schemas/DrPlanDeclaration"
+          description: "Declared plan, with masked secrets."
+        readiness:
+          type: "string"
+          enum:
+          - "READY"
+          - "AT_RISK"
+          - "UNKNOWN"
+          - "NOT_READY"
+          description: "Status at the last periodic assessment. Absent until this version has been assessed."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    DrStep:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Step ID, unique within the plan. Set exactly one of the fields from `switchover` to `approval` with it."
+        dependsOn:
+          type: "array"
+          items:
+            type: "string"
+            maxLength: 100
+            minLength: 0
+          description: "IDs of the steps that must succeed first. Defaults to the preceding step."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Limit for one attempt. The default depends on the kind of step."
+        retries:
+          type: "integer"
+          format: "int32"
+          maximum: 10
+          minimum: 0
+          description: "How often a failed attempt is repeated. Defaults to 0."
+        switchover:
+          $ref: "#/components/schemas/DrStepPromotion"
+          description: "Moves a healthy primary without data loss."
+        failover:
+          $ref: "#/components/schemas/DrStepPromotion"
+          description: "Replaces a primary regardless of its health."
+        evacuation:
+          $ref: "#/components/schemas/DrStepEvacuation"
+          description: "Evacuates a region, or waits for its evacuation in progress."
+        routingControl:
+          $ref: "#/components/schemas/DrStepRouting"
+          description: "Sets a routing control."
+        scale:
+          $ref: "#/components/schemas/DrStepScale"
+          description: "Scales an application in one region, and waits until that many nodes are healthy."
+        restore:
+          $ref: "#/components/schemas/DrStepRestore"
+          description: "Restores a cluster from a backup. Drills restore into a scratch instance instead."
+        http:
+          $ref: "#/components/schemas/DrStepHttpCall"
+          description: "Sends a POST request at least once, always with the same `Idempotency-Key`, and expects a 2xx status."
+        wait:
+          type: "string"
+          example: "500ms"
+          description: "Waits for this duration, at most `24h`."
+        approval:
+          $ref: "#/components/schemas/DrStepApproval"
+          description: "Waits until an operator confirms the step."
+      required:
+      - "id"
+    DrStepApproval:
+      type: "object"
+      properties:
+        message:
+          type: "string"
+          maxLength: 1000
+          minLength: 0
+          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
+          description: "What the operator should check or decide."
+      required:
+      - "message"
+    DrStepEvacuation:
+      type: "object"
+      properties:
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region to evacuate."
+        stages:
+          type: "array"
+          items:
+            type: "integer"
+            format: "int32"
+            maximum: 20
+            minimum: 1
+          description: "Cumulative percentage of traffic moved after each stage, ending at 100. Defaults to 10, 25, 50, 100."
+        hold:
+          type: "string"
+          example: "500ms"
+          description: "How long each stage must be healthy. Defaults to `1m`."
+        movePrimaries:
+          type: "boolean"
+          description: "Whether primaries are switched over to other regions. Defaults to `true`."
+      required:
+      - "region"
+    DrStepHttpCall:
+      type: "object"
+      properties:
+        url:
+          type: "string"
+          maxLength: 2048
+          minLength: 0
+          pattern: "https?://[\\x21-\\x7e]+"
+          description: "HTTP or HTTPS URL without user, password or query."
+        body:
+          type: "object"
+          additionalProperties: {}
+          description: "JSON object to send. Defaults to one with the fields `plan`, `step`, `operation` and `drill`."
+        authorization:
+          type: "string"
+          description: "Value of the `Authorization` header. Shown as `***`; send `***` to retain it."
+        skipInDrills:
+          type: "boolean"
+          description: "Whether live drills omit the call. Defaults to `false`."
+      required:
+      - "url"
+    DrStepPromotion:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Active-passive cluster whose primary is replaced."
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node to promote. The step does nothing if it is already the primary. Defaults to the best standby."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region in which the primary must be. An alternative to `target`."
+        allowDataLoss:
+          type: "boolean"
+          description: "Whether a failover may lose acknowledged writes. Ignored in drills. Defaults to `false`."
+      required:
+      - "cluster"
+    DrStepRestore:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster that receives the data."
+        source:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Declared cluster whose backups are read. Defaults to `cluster`."
+        target:
+          $ref: "#/components/schemas/RecoveryTarget"
+          description: "Point to restore to. Defaults to the end of the archive."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that restores the data and becomes the primary."
+        confirm:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Must repeat `cluster` if existing data is replaced."
+      required:
+      - "cluster"
+    DrStepRouting:
+      type: "object"
+      properties:
+        control:
+          type: "string"
+          example: "eu/shop"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+          description: "Routing control of a region, or of a cluster in a region."
+        state:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "State to set."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of its normal traffic that a region receives while it is on. Defaults to 100."
+      required:
+      - "control"
+      - "state"
+    DrStepScale:
+      type: "object"
+      properties:
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Application ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region in which the application is declared."
+        nodes:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Number of instances, or their minimum if the region is autoscaled."
+      required:
+      - "application"
+      - "nodes"
+      - "region"
     Drift:
       type: "object"
       properties:
@@ -6146,6 +7735,191 @@ components:
         ongoing:
           type: "boolean"
           description: "Whether it was seen within the last 10 seconds."
+    DrillReport:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          format: "uuid"
+          description: "Drill ID, which is also the ID of its operation."
+        plan:
+          type: "string"
+          example: "lose-eu"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "DR plan ID."
+        planVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Version of the plan that was drilled."
+        mode:
+          type: "string"
+          enum:
+          - "DRY_RUN"
+          - "SCRATCH"
+          - "LIVE"
+          description: "How much of the plan was carried out."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "ABORTED"
+          - "CANCELLED"
+          description: "How the drill ended, regardless of the objectives. `ABORTED` means that a safety check stopped a live drill."
+        startedBy:
+          type: "string"
+          description: "User or schedule that started it."
+        reason:
+          type: "string"
+          description: "Reason that was given."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        outcome:
+          type: "string"
+          description: "Human-readable result."
+        rto:
+          $ref: "#/components/schemas/DrillReportMeasurement"
+          description: "Recovery time objective and its measurement."
+        rpo:
+          $ref: "#/components/schemas/DrillReportMeasurement"
+          description: "Recovery point objective and its measurement."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrillReportStep"
+          description: "Steps of the plan, and the safety checks and rollback of a live drill."
+        notes:
+          type: "array"
+          items:
+            type: "string"
+          description: "What a live drill has left changed."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    DrillReportMeasurement:
+      type: "object"
+      properties:
+        objective:
+          type: "string"
+          example: "500ms"
+          description: "Declared limit."
+        measured:
+          type: "string"
+          example: "500ms"
+          description: "Measured value; a lower bound if only a part was measured. Absent if nothing was."
+        verdict:
+          type: "string"
+          enum:
+          - "MET"
+          - "MISSED"
+          - "INCONCLUSIVE"
+          description: "Comparison with the objective. `MET` requires that every relevant step was measured."
+        detail:
+          type: "string"
+          description: "What was and was not measured."
+    DrillReportStep:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Step ID."
+        kind:
+          type: "string"
+          description: "Action, such as `switchover`, or `check` if the step was not carried out."
+        state:
+          type: "string"
+          enum:
+          - "PENDING"
+          - "RUNNING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "SKIPPED"
+          description: "State of the step."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start of its last attempt."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End of its last attempt."
+        detail:
+          type: "string"
+          description: "Human-readable progress or result."
+    DrillRequest:
+      type: "object"
+      properties:
+        plan:
+          type: "string"
+          example: "lose-eu"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "DR plan ID."
+        mode:
+          type: "string"
+          enum:
+          - "DRY_RUN"
+          - "SCRATCH"
+          - "LIVE"
+          description: "`DRY_RUN` only checks the steps, `SCRATCH` also restores into scratch instances, and `LIVE` also carries out the other steps on the real system."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the report and the journal."
+      required:
+      - "mode"
+      - "plan"
+    DrillSettings:
+      type: "object"
+      properties:
+        maxErrorPercent:
+          type: "integer"
+          format: "int32"
+          maximum: 99
+          minimum: 0
+          description: "Percentage of errors in a cluster's responses above which a live drill aborts. Defaults to 5."
+        hold:
+          type: "string"
+          example: "500ms"
+          description: "How long a live drill watches the recovered system before it undoes its changes. Defaults to `30s`."
+        schedules:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrillSettingsSchedule"
+          maxItems: 3
+          minItems: 0
+          description: "When drills start; at most one schedule per mode."
+    DrillSettingsSchedule:
+      type: "object"
+      properties:
+        mode:
+          type: "string"
+          enum:
+          - "DRY_RUN"
+          - "SCRATCH"
+          - "LIVE"
+          description: "Mode of the drills."
+        cron:
+          type: "string"
+          maxLength: 200
+          minLength: 0
+          description: "Cron expression, such as `0 6 * * *`."
+        timeZone:
+          type: "string"
+          maxLength: 64
+          minLength: 0
+          description: "IANA time zone of the expression. Defaults to `UTC`."
+      required:
+      - "cron"
+      - "mode"
     Ejection:
       type: "object"
       properties:
@@ -6338,6 +8112,12 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
+    ExecutionRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal. Required if the plan has a restore step or allows data loss."
     ExplanationView:
       type: "object"
       properties:
@@ -7367,6 +9147,21 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
+    JobProgress:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that runs the job."
+        phase:
+          type: "string"
+          description: "Human-readable phase."
+        percent:
+          type: "integer"
+          format: "int32"
+          description: "Progress of the phase, from 0 to 100, if known."
     JournalEventView:
       type: "object"
       properties:
@@ -8127,7 +9922,10 @@ components:
           description: "Operation ID."
         type:
           type: "string"
-          description: "Operation type, such as `DRAIN`, `MAINTENANCE`, `ENABLE`, `RESTART` or `ROLLING_RESTART`."
+          description: "Operation type, such as `DRAIN`, `MAINTENANCE`, `ENABLE`, `ROLLING_RESTART`, `BACKUP` or `RESTORE`."
+        subject:
+          type: "string"
+          description: "Kind and name of the resource that it acts on, such as `cluster/shop` or `dr-plan/lose-eu`."
         cluster:
           type: "string"
           example: "shop-1"
@@ -8186,6 +9984,9 @@ components:
     OperationViewStep:
       type: "object"
       properties:
+        id:
+          type: "string"
+          description: "Step ID, unique within the operation."
         kind:
           type: "string"
           description: "Action, such as `drain`."
@@ -8203,6 +10004,9 @@ components:
           - "FAILED"
           - "SKIPPED"
           description: "Current state of the step."
+        awaitingApproval:
+          type: "boolean"
+          description: "Whether the step waits for a confirmation."
         startedAt:
           type: "string"
           format: "date-time"
@@ -8225,6 +10029,17 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageBackup:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Backup"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
     PageClusterView:
       type: "object"
       properties:
@@ -8243,6 +10058,28 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/DeploymentView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageDrPlanView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrPlanView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageDrillReport:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrillReport"
           description: "Items on this page."
         next:
           type: "string"
@@ -8545,6 +10382,15 @@ components:
           additionalProperties:
             type: "string"
           description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+        backup:
+          $ref: "#/components/schemas/BackupSettings"
+          description: "Backups and WAL archiving. Disabled by default."
+        bootstrap:
+          type: "string"
+          enum:
+          - "INITDB"
+          - "RESTORE"
+          description: "What happens if no node has a database. `INITDB` creates an empty one, and `RESTORE` waits for a restore. Defaults to `INITDB`."
     PostgresSettingsListeners:
       type: "object"
       properties:
@@ -8663,6 +10509,7 @@ components:
           - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
           - "STALE_RECORD"
+          - "RESTORE_IN_PROGRESS"
           - "SCHEDULE_MISSED"
           - "REASON_MISSING"
           - "POINT_OF_NO_RETURN"
@@ -8874,6 +10721,7 @@ components:
             - "node-is-primary"
             - "wrong-kind-of-cluster"
             - "wrong-node"
+            - "repository-unavailable"
             - "wrong-host"
             - "command-in-progress"
             - "instance-spec-conflict"
@@ -8919,6 +10767,7 @@ components:
           - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
           - "STALE_RECORD"
+          - "RESTORE_IN_PROGRESS"
           - "SCHEDULE_MISSED"
           - "REASON_MISSING"
           - "POINT_OF_NO_RETURN"
@@ -9079,6 +10928,56 @@ components:
           description: "Trusted header that identifies the client. Requests without it use the client address."
       required:
       - "header"
+    RecoveryTarget:
+      type: "object"
+      properties:
+        time:
+          type: "string"
+          format: "date-time"
+          description: "Restores the transactions that committed up to and including this time. Set at most one of `time`, `lsn`, `restorePoint` and `snapshot`; without any, all archived WAL is replayed."
+        lsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "Replays WAL up to and including the record at this LSN."
+        restorePoint:
+          type: "string"
+          description: "Name that was passed to `pg_create_restore_point`."
+        snapshot:
+          type: "string"
+          description: "Restores the state at the end of this snapshot."
+        backup:
+          type: "string"
+          description: "Label of the backup to start from. Defaults to the best one for the target."
+        timeline:
+          type: "integer"
+          format: "int32"
+          description: "Timeline to follow. Defaults to the one that the cluster was on at `time`, or else the newest."
+    RecoveryWindow:
+      type: "object"
+      properties:
+        timeline:
+          type: "integer"
+          format: "int32"
+          description: "Timeline ID."
+        from:
+          type: "string"
+          format: "date-time"
+          description: "Earliest target time."
+        until:
+          type: "string"
+          format: "date-time"
+          description: "Time at which the last segment was archived. A target time must also precede the last archived commit."
+        fromLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "Earliest target LSN."
+        untilLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "End of the archived WAL."
+        missingSegment:
+          type: "string"
+          description: "WAL segment whose absence ends the window. Absent if it extends to the end of the archive."
     RedisCheck:
       type: "object"
       properties:
@@ -9342,6 +11241,7 @@ components:
           - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
           - "STALE_RECORD"
+          - "RESTORE_IN_PROGRESS"
           - "SCHEDULE_MISSED"
           - "REASON_MISSING"
           - "POINT_OF_NO_RETURN"
@@ -9498,6 +11398,69 @@ components:
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
       required:
       - "url"
+    RestoreRequest:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster that receives the data."
+        source:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster whose backups are read. If it declares no backups or no longer exists, they are read from the repository of `cluster`. Defaults to `cluster`."
+        target:
+          $ref: "#/components/schemas/RecoveryTarget"
+          description: "Point to restore. Defaults to the end of the archive."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that restores the data and becomes the primary. Defaults to a standby in the primary's region."
+        confirm:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Must repeat `cluster` if existing data is replaced. Not required in a dry run."
+      required:
+      - "cluster"
+    RestoreView:
+      type: "object"
+      properties:
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "Operation that carries out the restore."
+        plan:
+          $ref: "#/components/schemas/RestoreViewRestorePlan"
+          description: "Backup and WAL that it needs. Only in the response that starts it, including a dry run."
+        progress:
+          $ref: "#/components/schemas/JobProgress"
+          description: "Progress of the running job. Absent if its agent reports none."
+    RestoreViewRestorePlan:
+      type: "object"
+      properties:
+        repository:
+          type: "string"
+          description: "Path or URL of the repository."
+        backup:
+          $ref: "#/components/schemas/Backup"
+          description: "Backup from which recovery starts."
+        timeline:
+          type: "integer"
+          format: "int32"
+          description: "Timeline of the last WAL segment."
+        firstWalSegment:
+          type: "string"
+          description: "First WAL segment to replay."
+        lastWalSegment:
+          type: "string"
+          description: "Last archived WAL segment. Replay stops earlier if it reaches the target."
+        walBytes:
+          type: "integer"
+          format: "int64"
+          description: "Uncompressed size of these segments, in bytes."
     Retries:
       type: "object"
       properties:
@@ -9772,6 +11735,44 @@ components:
       required:
       - "id"
       - "state"
+    S3Bucket:
+      type: "object"
+      properties:
+        endpoint:
+          type: "string"
+          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
+          description: "HTTPS URL of the service, such as `https://s3.eu-west-1.amazonaws.com`."
+        bucket:
+          type: "string"
+          pattern: "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"
+          description: "Name of an existing bucket."
+        region:
+          type: "string"
+          maxLength: 63
+          minLength: 0
+          pattern: "[\\x21-\\x7e]+"
+          description: "Region of the bucket. Defaults to `us-east-1`."
+        path:
+          type: "string"
+          maxLength: 500
+          minLength: 0
+          pattern: "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Prefix of all objects. Defaults to `/holdfast`."
+        pathStyle:
+          type: "boolean"
+          description: "Whether the bucket is part of the path instead of the host name. Defaults to `false`."
+        accessKeyId:
+          type: "string"
+          description: "Access key ID. Defaults to the credentials of the instance's IAM role."
+        secretAccessKey:
+          type: "string"
+          description: "Secret access key. Masked in responses."
+        caCertificate:
+          type: "string"
+          description: "PEM certificates that replace the system's trust store. Defaults to none."
+      required:
+      - "bucket"
+      - "endpoint"
     SafetyRuleDeclaration:
       type: "object"
       properties:
@@ -9918,6 +11919,61 @@ components:
           type: "string"
           example: "500ms"
           description: "Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`)."
+    SnapshotImportView:
+      type: "object"
+      properties:
+        snapshotRevision:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision at which the snapshot was exported."
+        exportedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the export."
+        revision:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the store after the import."
+        imported:
+          type: "object"
+          additionalProperties:
+            type: "integer"
+            format: "int32"
+          description: "Number of imported objects, by kind."
+        kept:
+          type: "array"
+          items:
+            type: "string"
+          description: "Objects of the snapshot that the store already had. They are unchanged."
+        blockedClusters:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters that receive no commands or writes until their primary is acknowledged."
+        warnings:
+          type: "array"
+          items:
+            type: "string"
+          description: "Imported state to review, such as pauses and routing controls that are off."
+    SnapshotRequest:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        name:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Snapshot name, unique in the cluster."
+      required:
+      - "cluster"
+      - "name"
     SpareSettings:
       type: "object"
       properties:
@@ -10376,6 +12432,42 @@ components:
         expect:
           type: "string"
           description: "Text required in the response. Defaults to none, so connecting is sufficient."
+    VerificationReport:
+      type: "object"
+      properties:
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        backup:
+          type: "string"
+          description: "Label of the restored backup. Absent if none could be selected."
+        restoreDuration:
+          type: "string"
+          example: "500ms"
+          description: "Time until the restored database was open. Absent if it never was."
+        duration:
+          type: "string"
+          example: "500ms"
+          description: "Total time, including the checks."
+        reachedLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which recovery ended. Absent if it failed."
+        archivedUntil:
+          type: "string"
+          format: "date-time"
+          description: "Time at which the last available WAL segment was archived."
+        checks:
+          type: "array"
+          items:
+            type: "string"
+          description: "Checks that passed, or that were skipped and why."
+        problems:
+          type: "array"
+          items:
+            type: "string"
+          description: "Checks that failed. Empty if the verification passed."
     WalPosition:
       type: "object"
       properties:

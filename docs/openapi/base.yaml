@@ -24,6 +24,8 @@ tags:
   - {name: Operations, description: "Drain, enable and restart nodes, and track progress."}
   - {name: Failover, description: "Inspect or replace a primary, and read failover reports."}
   - {name: PostgreSQL, description: Manage server configuration and reinitialize standbys.}
+  - {name: Backups, description: "Take and verify backups, and see which times are recoverable."}
+  - {name: Restores, description: "Restore to a point in time, in place or as a new cluster."}
   - {name: Spares, description: Manage the spare nodes of N+1 clusters.}
   - {name: Traffic, description: Inject faults and purge response caches.}
   - {name: Routing controls, description: Turn traffic to a region on or off.}

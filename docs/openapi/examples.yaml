@@ -98,6 +98,20 @@ operations:
   reloadConfigurationFiles: {path: {id: db}}
   resumeAutomaticFailover: {path: {id: db}}
 
+  getBackups: {path: {id: db}}
+  takeBackup:
+    path: {id: db}
+    body: {type: FULL}
+  verifyBackup:
+    path: {id: db}
+    body: {target: {}}
+  listSnapshots: {query: {cluster: db}}
+  takeSnapshot:
+    body: {cluster: db, name: before-upgrade}
+  # Without confirm, the example is accepted only as a dry run.
+  startRestore:
+    body: {cluster: db, target: {}}
+
   pauseSpareActivation:
     setup: [pool]
     path: {id: pool}

@@ -14,8 +14,11 @@ path:
   nodes: {description: Node ID., example: node-1}
   operations: {description: "Operation ID, returned when the operation starts."}
   regions: {description: Region ID., example: local}
+  restores: {description: "Operation ID, returned when the restore starts."}
   routing-controls: {description: Region ID., example: local}
   safety-rules: {description: Safety rule ID., example: change-window}
+  snapshots: {description: Cluster ID., example: db}
+  "{cluster}": {description: Snapshot name., example: before-upgrade}
   "{region}": {description: Cluster ID., example: sample}
 
 # By name.

@@ -89,6 +89,68 @@ Artifact:
   url: HTTP or HTTPS download URL.
   sha256: SHA-256 digest in lowercase hexadecimal. A file that does not match is never run.
 
+Backup:
+  label: Name in the repository.
+  type: Backup type.
+  startedAt: Start time.
+  completedAt: End time, which may be rounded down to a second.
+  timeline: Timeline on which it was taken.
+  startLsn: LSN at which replay starts.
+  stopLsn: LSN from which a restored copy is consistent.
+  databaseBytes: Size of the restored data, in bytes.
+  repositoryBytes: Space that it adds to the repository, in bytes.
+  dependsOn: Labels of the backups that hold its unchanged files.
+  snapshot: Name under which it is exempt from retention, if any.
+  verifiedAt: Time of its last successful restore verification, if any.
+  job: ID of the agent job that took it. Absent if Holdfast did not take it.
+
+BackupRepository:
+  directory: Absolute path at which every node sees the same storage. Set either this or `s3`.
+  s3: S3-compatible bucket. Requires pgBackRest.
+  encryptionKey: >-
+    Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no
+    restore is possible without it. Requires pgBackRest. Defaults to no encryption.
+
+BackupRequest:
+  type: Backup type. Without pgBackRest, every backup is full. Defaults to `FULL`.
+
+BackupRetention:
+  fullBackups: >-
+    Number of full backups that are kept with all later backups and WAL. Snapshots and the last verified backup are kept
+    in addition. Defaults to `2`.
+
+BackupSchedule:
+  full: Cron expression for full backups, such as `0 1 * * 0`. Defaults to none.
+  differential: Cron expression for backups of the changes since the last full backup. Defaults to none.
+  incremental: Cron expression for backups of the changes since the last backup. Defaults to none.
+  verification: Cron expression for restore verifications. Defaults to none.
+  timeZone: IANA time zone of the expressions. Defaults to `UTC`.
+
+BackupSettings:
+  repository: Location of the backups and the archived WAL.
+  schedule: Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC.
+  retention: How many backups are kept.
+  parallelism: Number of pgBackRest processes. Defaults to one per CPU core, up to 4.
+
+BackupStatus:
+  cluster: Cluster ID.
+  repository: Path or URL of the repository.
+  archiving: Whether the primary archives WAL and its last attempt succeeded.
+  pendingSegments: Completed WAL files that the primary has not archived yet. Absent if it is unreachable.
+  backups: Backups in the repository, oldest first.
+  windows: Periods to which the cluster can be restored.
+  lastVerification: Report of the last restore verification, if any.
+  running: Backup, verification or snapshot deletion in progress, if any.
+  problems: Conditions that need attention. Empty if there are none.
+
+BackupStatusRunningBackup:
+  operation: Operation ID, with which it can be canceled.
+  type: Operation type.
+  progress: Progress of the running job. Absent if its agent reports none.
+
+BackupVerificationRequest:
+  target: Point to which the scratch instance is restored. Defaults to the end of the archive.
+
 Balancing:
   policy: Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`.
   hashKey: Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address.
@@ -718,6 +780,11 @@ Instance:
   since: Time of the last state change.
   version: Revision of the last change to this resource.
 
+JobProgress:
+  node: Node that runs the job.
+  phase: Human-readable phase.
+  percent: Progress of the phase, from 0 to 100, if known.
+
 JournalEventView:
   revision: Position in the journal. Revisions are consecutive and in commit order.
   at: Time of the event.
@@ -906,7 +973,7 @@ OperationPlanViewPlannedStep:
 OperationView:
   id: Operation ID.
   subject: Kind and name of the resource that it acts on, such as `cluster/shop` or `dr-plan/lose-eu`.
-  type: Operation type, such as `DRAIN`, `MAINTENANCE`, `ENABLE`, `RESTART` or `ROLLING_RESTART`.
+  type: Operation type, such as `DRAIN`, `MAINTENANCE`, `ENABLE`, `ROLLING_RESTART`, `BACKUP` or `RESTORE`.
   cluster: Cluster ID. Absent if the operation does not act on a cluster.
   node: Target node. Absent for an operation on a cluster.
   state: Current state. `WAITING_FOR_OPERATOR` requires a confirmation.
@@ -987,6 +1054,10 @@ PostgresSettings:
   failover: Failover policy.
   listeners: TCP ports that the gateways open for this cluster. Defaults to none.
   parameters: PostgreSQL parameters for all servers, by name. Defaults to none.
+  backup: Backups and WAL archiving. Disabled by default.
+  bootstrap: >-
+    What happens if no node has a database. `INITDB` creates an empty one, and `RESTORE` waits for a restore. Defaults
+    to `INITDB`.
 
 PostgresSettingsListeners:
   readWrite: Port that routes to the primary. Defaults to none.
@@ -1096,6 +1167,24 @@ RateLimit:
 
 RateLimitClient:
   header: Trusted header that identifies the client. Requests without it use the client address.
+
+RecoveryTarget:
+  time: >-
+    Restores the transactions that committed up to and including this time. Set at most one of `time`, `lsn`,
+    `restorePoint` and `snapshot`; without any, all archived WAL is replayed.
+  lsn: Replays WAL up to and including the record at this LSN.
+  restorePoint: Name that was passed to `pg_create_restore_point`.
+  snapshot: Restores the state at the end of this snapshot.
+  backup: Label of the backup to start from. Defaults to the best one for the target.
+  timeline: Timeline to follow. Defaults to the one that the cluster was on at `time`, or else the newest.
+
+RecoveryWindow:
+  timeline: Timeline ID.
+  from: Earliest target time.
+  until: Time at which the last segment was archived. A target time must also precede the last archived commit.
+  fromLsn: Earliest target LSN.
+  untilLsn: End of the archived WAL.
+  missingSegment: WAL segment whose absence ends the window. Absent if it extends to the end of the archive.
 
 RedisCheck:
   role: Required replication role. Defaults to any.
@@ -1216,6 +1305,28 @@ RestartHook:
     Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to
     none.
 
+RestoreRequest:
+  cluster: Cluster that receives the data.
+  source: >-
+    Cluster whose backups are read. If it declares no backups or no longer exists, they are read from the repository of
+    `cluster`. Defaults to `cluster`.
+  target: Point to restore. Defaults to the end of the archive.
+  node: Node that restores the data and becomes the primary. Defaults to a standby in the primary's region.
+  confirm: Must repeat `cluster` if existing data is replaced. Not required in a dry run.
+
+RestoreView:
+  operation: Operation that carries out the restore.
+  plan: Backup and WAL that it needs. Only in the response that starts it, including a dry run.
+  progress: Progress of the running job. Absent if its agent reports none.
+
+RestoreViewRestorePlan:
+  repository: Path or URL of the repository.
+  backup: Backup from which recovery starts.
+  timeline: Timeline of the last WAL segment.
+  firstWalSegment: First WAL segment to replay.
+  lastWalSegment: Last archived WAL segment. Replay stops earlier if it reaches the target.
+  walBytes: Uncompressed size of these segments, in bytes.
+
 Retries:
   maxAttempts: Maximum attempts, each on a different node. 1 disables retries. Defaults to `3`.
   perTryTimeout: >-
@@ -1291,6 +1402,16 @@ RoutingControlsRequestControlUpdate:
   state: New state. `OFF` stops new requests.
   share: Percentage of its normal traffic that the region receives. Defaults to `100`.
 
+S3Bucket:
+  endpoint: HTTPS URL of the service, such as `https://s3.eu-west-1.amazonaws.com`.
+  bucket: Name of an existing bucket.
+  region: Region of the bucket. Defaults to `us-east-1`.
+  path: Prefix of all objects. Defaults to `/holdfast`.
+  pathStyle: Whether the bucket is part of the path instead of the host name. Defaults to `false`.
+  accessKeyId: Access key ID. Defaults to the credentials of the instance's IAM role.
+  secretAccessKey: Secret access key. Masked in responses.
+  caCertificate: PEM certificates that replace the system's trust store. Defaults to none.
+
 SafetyRuleDeclaration:
   id: Rule ID. Optional; must match the path.
   controls: IDs of the routing controls covered.
@@ -1338,6 +1459,10 @@ SnapshotImportView:
   kept: Objects of the snapshot that the store already had. They are unchanged.
   blockedClusters: Clusters that receive no commands or writes until their primary is acknowledged.
   warnings: Imported state to review, such as pauses and routing controls that are off.
+
+SnapshotRequest:
+  cluster: Cluster ID.
+  name: Snapshot name, unique in the cluster.
 
 SpareSettings:
   required: Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares.
@@ -1466,6 +1591,16 @@ SynchronizationHook:
 TcpCheck:
   send: Text sent after connecting. Defaults to none.
   expect: Text required in the response. Defaults to none, so connecting is sufficient.
+
+VerificationReport:
+  startedAt: Start time.
+  backup: Label of the restored backup. Absent if none could be selected.
+  restoreDuration: Time until the restored database was open. Absent if it never was.
+  duration: Total time, including the checks.
+  reachedLsn: LSN at which recovery ended. Absent if it failed.
+  archivedUntil: Time at which the last available WAL segment was archived.
+  checks: Checks that passed, or that were skipped and why.
+  problems: Checks that failed. Empty if the verification passed.
 
 WalPosition:
   timeline: PostgreSQL timeline ID.

@@ -292,7 +292,9 @@ class RoutingFeedTest {
                  "synchronization": {"path": "/sync?key=SECRET"},
                  "restart": {"url": "http://h/SECRET", "authorization": "SECRET"},
                  "postgresql": {"failover": {"hooks": HOOKS}, "listeners": {"readWrite": 5000},
-                                "parameters": {"archive_command": "SECRET"}},
+                                "parameters": {"archive_command": "SECRET"},
+                                "backup": {"repository": {"encryptionKey": "SECRET", "s3": {
+                                  "endpoint": "https://SECRET", "bucket": "SECRET", "secretAccessKey": "SECRET"}}}},
                  "webhook": {"fence": "http://h/SECRET", "promote": "http://h/SECRET", "verify": "http://h/SECRET",
                              "rejoin": "http://h/SECRET", "authorization": "SECRET", "hooks": HOOKS}}""";
         JsonMapper json = HoldfastJson.jsonMapper();

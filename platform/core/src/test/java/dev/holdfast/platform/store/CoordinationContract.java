@@ -183,6 +183,24 @@ abstract class CoordinationContract extends StoreContractBase {
     }
 
     @Test
+    void listsOperationsOfOneTypeNewestFirst() {
+        Operation shop = putOperation(operation(1, "shop"));
+        Operation cart = putOperation(operation(2, "cart"));
+        String type = shop.type();
+
+        assertThat(list(view -> view.operationsOfType(type, Optional.empty(), Optional.empty(), 10)))
+                .containsExactly(cart, shop);
+        assertThat(list(view -> view.operationsOfType(type, Optional.empty(), Optional.empty(), 1)))
+                .containsExactly(cart);
+        assertThat(list(view -> view.operationsOfType(type, Optional.empty(), Optional.of(cart.version()), 10)))
+                .containsExactly(shop);
+        assertThat(list(view -> view.operationsOfType(type, Optional.of(SHOP), Optional.empty(), 10)))
+                .containsExactly(shop);
+        assertThat(list(view -> view.operationsOfType("BACKUP", Optional.empty(), Optional.empty(), 10)))
+                .isEmpty();
+    }
+
+    @Test
     void onlyOneConcurrentOperationStartSucceeds() throws Exception {
         List<Boolean> won = inParallel(WRITERS, writer -> {
             try {

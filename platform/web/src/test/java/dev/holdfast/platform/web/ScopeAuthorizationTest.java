@@ -45,7 +45,13 @@ class ScopeAuthorizationTest {
             "GET /api/v1/agent/state",
             "POST /api/v1/agent/commands",
             "POST /api/v1/agent/checks",
-            "POST /api/v1/agent/reload");
+            "POST /api/v1/agent/reload",
+            "PUT /api/v1/agent/archive",
+            "DELETE /api/v1/agent/archive",
+            "POST /api/v1/agent/catalog",
+            "GET /api/v1/agent/jobs",
+            "PUT /api/v1/agent/jobs/x",
+            "DELETE /api/v1/agent/jobs/x");
 
     private static final List<String> HOST_AGENT = List.of(
             "GET /api/v1/host/instances",
@@ -115,13 +121,16 @@ class ScopeAuthorizationTest {
                 .filter(operation -> operation.startsWith("GET ")
                         || !(NODE_AGENT.contains(operation) || HOST_AGENT.contains(operation)))
                 .toList();
+        List<String> withoutAdmin = forPeople.stream()
+                .filter(operation -> !operation.matches("POST /api/v1/restores|.* /api/v1/snapshots/control-plane"))
+                .toList();
         return switch (scope) {
             case READ ->
-                forPeople.stream()
+                withoutAdmin.stream()
                         .filter(operation -> operation.startsWith("GET "))
                         .toList();
             case OPERATE ->
-                forPeople.stream()
+                withoutAdmin.stream()
                         .filter(operation -> operation.matches(
                                 "(GET|POST) .*|.*/(admin-state|heartbeat|fault|master-switch|routing-controls.*)"))
                         .toList();
