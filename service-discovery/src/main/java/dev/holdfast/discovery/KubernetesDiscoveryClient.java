@@ -31,7 +31,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
 
     private final Map<String, HeadlessService> services;
     private final ScheduledExecutorService executor;
-    private volatile @Nullable EndpointsWatch watch;
+    private volatile @Nullable KubernetesEndpointsWatch watch;
 
     private KubernetesDiscoveryClient(Map<String, HeadlessService> services) {
         this.services = Map.copyOf(services);
@@ -69,12 +69,12 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
 
     private synchronized void ensureWatch(String namespace) {
         if (watch == null && !executor.isShutdown()) {
-            watch = new EndpointsWatch(namespace);
+            watch = new KubernetesEndpointsWatch(namespace);
         }
     }
 
     private void refreshDns(HeadlessService service) {
-        EndpointsWatch current = watch;
+        KubernetesEndpointsWatch current = watch;
         if (current != null && current.isCurrent()) {
             service.clearResolved();
         } else {
@@ -95,7 +95,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
         }
         // DNS results are read first: they are cleared only after the watch has synced, so one source is always filled.
         Set<URI> urls = new TreeSet<>(service.resolvedUrls());
-        EndpointsWatch current = watch;
+        KubernetesEndpointsWatch current = watch;
         if (current != null) {
             current.addresses(service.name()).forEach(address -> urls.add(service.podUrl(address)));
         }
@@ -112,7 +112,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
     @Override
     public synchronized void close() {
         executor.shutdownNow();
-        EndpointsWatch current = watch;
+        KubernetesEndpointsWatch current = watch;
         if (current != null) {
             current.close();
         }

@@ -117,7 +117,7 @@ final class SpareDecisionBuilder {
                 addEvent(
                         EventType.FAILOVER_VERIFYING,
                         next,
-                        "The managed service promoted spare " + spare + "; verifying it");
+                        "The promote webhook succeeded for spare " + spare + "; verifying it");
                 advance(next);
             }
             case VERIFYING -> {

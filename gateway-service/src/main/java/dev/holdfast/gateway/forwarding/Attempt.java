@@ -206,7 +206,7 @@ final class Attempt implements ResponseHandler.Listener {
             return;
         }
         ServerWebExchange exchange = request.exchange();
-        boolean rpc = request.protocol() == NodeProtocol.H2C && request.isDirect();
+        boolean rpc = request.protocol() == NodeProtocol.H2C && request.isMainRequest();
         exchange.getAttributes().put(CLIENT_RESPONSE_ATTR, received.head());
         // Without a body to write, the headers also end the client's response.
         if (tunnel == null && !(rpc && isTrailersOnly(received.head()))) {
@@ -226,7 +226,7 @@ final class Attempt implements ResponseHandler.Listener {
             }
         }
         boolean chunked = headers.contains(HttpHeaderNames.TRANSFER_ENCODING);
-        if (rpc || (chunked && request.isDirect())) {
+        if (rpc || (chunked && request.isMainRequest())) {
             ResponseTrailersHandler.forward(
                     received.head(), ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest()));
         }

@@ -236,7 +236,7 @@ public final class ForwardedRequest {
     }
 
     /** Returns whether the response is streamed directly to a client, rather than through a subrequest. */
-    boolean isDirect() {
+    boolean isMainRequest() {
         return subrequest == null;
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.settings;
 
-import dev.holdfast.gateway.routing.GlobalRouting;
+import dev.holdfast.gateway.routing.GlobalGatewayStateMapper;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -42,6 +42,6 @@ public record RoleSettings(
 
     /** Returns the cluster state that this gateway uses for routing. */
     public ClusterState routingState(ClusterState state) {
-        return isGlobal() ? GlobalRouting.substituteRegionalGateways(state, new ClusterId(regionalGateways)) : state;
+        return isGlobal() ? GlobalGatewayStateMapper.substituteRegionalGateways(state, new ClusterId(regionalGateways)) : state;
     }
 }

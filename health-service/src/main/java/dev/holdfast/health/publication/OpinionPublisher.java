@@ -292,7 +292,7 @@ public final class OpinionPublisher implements Disposable {
             metrics.recordPublication(Duration.between(local.opinion().since(), clock.instant()));
         });
         result.delayed().forEach(opinions::retract);
-        result.verdicts().forEach(this::reportVerdict);
+        result.verdicts().forEach(this::logAndCountVerdict);
     }
 
     private boolean isPublished(LocalOpinion local) {
@@ -388,10 +388,10 @@ public final class OpinionPublisher implements Disposable {
                     .forEach(changed::add);
             publishChanged();
         }
-        reconciler.execute(plan, BATCH_SIZE).forEach(this::reportVerdict);
+        reconciler.execute(plan, BATCH_SIZE).forEach(this::logAndCountVerdict);
     }
 
-    private void reportVerdict(NodeHealth verdict) {
+    private void logAndCountVerdict(NodeHealth verdict) {
         metrics.recordVerdict(verdict);
         if (verdict.status() == HealthStatus.HEALTHY && !verdict.degraded()) {
             log.info("node {} is HEALTHY: {}", verdict.node(), verdict.reason());

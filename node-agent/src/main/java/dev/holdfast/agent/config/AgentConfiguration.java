@@ -2,7 +2,7 @@ package dev.holdfast.agent.config;
 
 import dev.holdfast.agent.command.AgentRecordFile;
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.command.CommandFailures;
+import dev.holdfast.agent.command.FailureTrackingCommandHandler;
 import dev.holdfast.agent.command.PostgresCommandHandler;
 import dev.holdfast.agent.disk.StateDirectory;
 import dev.holdfast.agent.isolation.ControlPlaneContact;
@@ -140,13 +140,13 @@ class AgentConfiguration {
     }
 
     @Bean
-    CommandFailures commandFailures(PostgresEngine engine, PrimaryLease lease, LongSupplier nanoClock) {
-        return new CommandFailures(new PostgresCommandHandler(engine, lease), nanoClock);
+    FailureTrackingCommandHandler commandFailures(PostgresEngine engine, PrimaryLease lease, LongSupplier nanoClock) {
+        return new FailureTrackingCommandHandler(new PostgresCommandHandler(engine, lease), nanoClock);
     }
 
     @Bean(initMethod = "resumeAfterRestart")
     CommandExecutor commandExecutor(
-            AgentRecordFile recordFile, CommandFailures commands, AgentSettings settings, ChangeNotifier changeNotifier)
+            AgentRecordFile recordFile, FailureTrackingCommandHandler commands, AgentSettings settings, ChangeNotifier changeNotifier)
             throws IOException {
         return new CommandExecutor(
                 recordFile,

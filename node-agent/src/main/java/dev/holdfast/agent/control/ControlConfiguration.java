@@ -1,7 +1,7 @@
 package dev.holdfast.agent.control;
 
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.command.CommandFailures;
+import dev.holdfast.agent.command.FailureTrackingCommandHandler;
 import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.supervision.PauseDetector;
@@ -29,7 +29,7 @@ class ControlConfiguration {
             PauseDetector pauseDetector,
             PrimaryLease lease,
             StorageProbe storage,
-            CommandFailures failures,
+            FailureTrackingCommandHandler failures,
             LongSupplier nanoClock) {
         return new ReportBuilder(engine, executor, supervisor, pauseDetector, lease, storage, failures, nanoClock);
     }

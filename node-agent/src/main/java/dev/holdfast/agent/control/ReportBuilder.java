@@ -3,7 +3,7 @@ package dev.holdfast.agent.control;
 import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.AgentRecord.LastCommand;
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.command.CommandFailures;
+import dev.holdfast.agent.command.FailureTrackingCommandHandler;
 import dev.holdfast.agent.command.RoleAssignment;
 import dev.holdfast.agent.isolation.StandbyReplies;
 import dev.holdfast.agent.lease.PrimaryLease;
@@ -50,7 +50,7 @@ final class ReportBuilder {
     private final PauseDetector pauseDetector;
     private final PrimaryLease lease;
     private final StorageProbe storage;
-    private final CommandFailures failures;
+    private final FailureTrackingCommandHandler failures;
     private final LongSupplier nanoClock;
     private final AtomicLong sequence = new AtomicLong();
     private volatile Optional<WalPosition> confirmed = Optional.empty();
@@ -62,7 +62,7 @@ final class ReportBuilder {
             PauseDetector pauseDetector,
             PrimaryLease lease,
             StorageProbe storage,
-            CommandFailures failures,
+            FailureTrackingCommandHandler failures,
             LongSupplier nanoClock) {
         this.engine = engine;
         this.executor = executor;

@@ -252,7 +252,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
             WorkloadSnapshot newest = WorkloadSnapshot.of(change, snapshot.cluster(), snapshot.observed());
             WorkloadDecider.Decision decision = decide(newest);
             return decision.hasChanges()
-                    ? Optional.of(new WorkloadRecorder(newest, decision).record(change))
+                    ? Optional.of(new WorkloadDecisionWriter(newest, decision).record(change))
                     : Optional.empty();
         });
         event.ifPresent(log::info);

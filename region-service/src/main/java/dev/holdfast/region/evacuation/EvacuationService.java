@@ -12,7 +12,7 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.Violations;
-import dev.holdfast.region.evacuation.decision.EvacuationAction;
+import dev.holdfast.region.evacuation.decision.EvacuationCommand;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationId;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
@@ -161,7 +161,7 @@ final class EvacuationService {
             StateChange change,
             Preconditions preconditions,
             EvacuationId id,
-            EvacuationAction action,
+            EvacuationCommand action,
             DeploymentActionRequest request) {
         Evacuation evacuation = require(change, id);
         preconditions.require("evacuation " + id, Optional.of(evacuation.version()));
@@ -178,7 +178,7 @@ final class EvacuationService {
         if (next.equals(evacuation)) {
             return acceptedResponse(evacuation);
         }
-        if (action == EvacuationAction.ABORT && evacuation.movedPercent() > 0) {
+        if (action == EvacuationCommand.ABORT && evacuation.movedPercent() > 0) {
             RoutingControlService.set(change, evacuation.region(), ControlSetting.on(FULL_SHARE), caller, why)
                     .ifPresent(violation -> {
                         throw new ProblemException(ProblemCode.SAFETY_RULE_VIOLATED, violation);

@@ -11,7 +11,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.evacuation.RegionMonitor.Observation;
-import dev.holdfast.region.evacuation.decision.EvacuationAction;
+import dev.holdfast.region.evacuation.decision.EvacuationCommand;
 import dev.holdfast.region.evacuation.decision.ImpactEstimator;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
 import dev.holdfast.region.evacuation.model.Evacuation;
@@ -137,7 +137,7 @@ class EvacuationsController {
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> pause(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
-        return applyAction(id, EvacuationAction.PAUSE, body, request);
+        return applyAction(id, EvacuationCommand.PAUSE, body, request);
     }
 
     @PostMapping(path = "/evacuations/{id}/resume", consumes = JSON, produces = JSON)
@@ -148,7 +148,7 @@ class EvacuationsController {
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> resume(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
-        return applyAction(id, EvacuationAction.RESUME, body, request);
+        return applyAction(id, EvacuationCommand.RESUME, body, request);
     }
 
     @PostMapping(path = "/evacuations/{id}/failback", consumes = JSON, produces = JSON)
@@ -162,7 +162,7 @@ class EvacuationsController {
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> failBack(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
-        return applyAction(id, EvacuationAction.FAILBACK, body, request);
+        return applyAction(id, EvacuationCommand.FAILBACK, body, request);
     }
 
     @PostMapping(path = "/evacuations/{id}/abort", consumes = JSON, produces = JSON)
@@ -176,11 +176,11 @@ class EvacuationsController {
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> abort(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
-        return applyAction(id, EvacuationAction.ABORT, body, request);
+        return applyAction(id, EvacuationCommand.ABORT, body, request);
     }
 
     private ResponseEntity<?> applyAction(
-            EvacuationId id, EvacuationAction action, DeploymentActionRequest body, WriteRequest request) {
+            EvacuationId id, EvacuationCommand action, DeploymentActionRequest body, WriteRequest request) {
         return writes.execute(
                 request,
                 Optional.of(body),

@@ -29,7 +29,7 @@ class SynchronizationConfiguration {
     @Bean
     Controller<?> synchronizationController(
             ReconcilerRuntime runtime, ClusterStateReplica replica, SynchronizationHookClient hooks) {
-        Controller<ClusterId> controller = new SynchronizationReconciler(
+        Controller<ClusterId> controller = new NodeJoinReconciler(
                         runtime,
                         replica::state,
                         hooks,

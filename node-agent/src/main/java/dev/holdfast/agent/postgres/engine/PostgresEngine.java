@@ -17,7 +17,7 @@ import dev.holdfast.agent.postgres.config.DriftLog;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.process.GracefulShutdown;
 import dev.holdfast.agent.postgres.process.LocalServer;
-import dev.holdfast.agent.postgres.process.RestartTracker;
+import dev.holdfast.agent.postgres.process.RestartDeduplicator;
 import dev.holdfast.agent.postgres.process.ServerLog;
 import dev.holdfast.agent.postgres.process.ServerMonitor;
 import dev.holdfast.agent.postgres.process.ServerObservation;
@@ -79,7 +79,7 @@ public final class PostgresEngine {
     private final SyncQuorumApplier quorumApplier;
     private final Promoter promoter;
     private final GracefulShutdown shutdown;
-    private final RestartTracker restartTracker;
+    private final RestartDeduplicator restarts;
     private final ParameterApplier parameterApplier;
     private final ConsistencyCheckExecutor checks;
     private final StagedRestore stagedRestore;
@@ -106,7 +106,7 @@ public final class PostgresEngine {
                 local, work -> Thread.ofVirtual().name("sync-quorum").start(work));
         this.promoter = new Promoter(local, quorumApplier, onChange);
         this.shutdown = new GracefulShutdown(local);
-        this.restartTracker = new RestartTracker(settings);
+        this.restarts = new RestartDeduplicator(settings);
         this.parameterApplier = new ParameterApplier(local, binaries);
         this.checks = new ConsistencyCheckExecutor(local);
     }
@@ -267,13 +267,13 @@ public final class PostgresEngine {
         if (lastRestartId().filter(id::equals).isPresent()) {
             return;
         }
-        restartTracker.begin(id);
+        restarts.begin(id);
         shutdown.stopForRestart();
     }
 
     /** Returns the ID of the last restart, if the running server was started after that restart began. */
     public Optional<String> lastRestartId() throws PostgresException {
-        return restartTracker.lastCompletedId(local.isRunning());
+        return restarts.lastCompletedId(local.isRunning());
     }
 
     /** Applies the parameters, given a standby's upstream. On failure, the configuration is unchanged. */

@@ -147,7 +147,7 @@ class EvacuationDeciderTest {
         // A manual evacuation requires a manual failback.
         simulation.run(1000);
         assertThat(simulation.evacuation.phase()).isEqualTo(Phase.EVACUATED);
-        simulation.evacuation = EvacuationAction.FAILBACK
+        simulation.evacuation = EvacuationCommand.FAILBACK
                 .apply(simulation.evacuation, "back", simulation.now)
                 .orElseThrow();
         simulation.run(25);
@@ -159,7 +159,7 @@ class EvacuationDeciderTest {
     void failureDuringFailbackRetriesAfterStabilizationWindow() {
         Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
         simulation.run(30);
-        simulation.evacuation = EvacuationAction.FAILBACK
+        simulation.evacuation = EvacuationCommand.FAILBACK
                 .apply(simulation.evacuation, "back", simulation.now)
                 .orElseThrow();
         simulation.run(2);
@@ -206,7 +206,7 @@ class EvacuationDeciderTest {
 
         simulation.unreadyApplications.clear();
         simulation.run(10);
-        simulation.evacuation = EvacuationAction.FAILBACK
+        simulation.evacuation = EvacuationCommand.FAILBACK
                 .apply(simulation.evacuation, "back", simulation.now)
                 .orElseThrow();
         simulation.unreadyApplications.add(SHOP);
@@ -307,8 +307,8 @@ class EvacuationDeciderTest {
                 case 1 -> simulation.otherRegionHealthy = !simulation.otherRegionHealthy;
                 case 2 -> simulation.capacity = 60 + random.nextInt(200);
                 case 3, 4 -> {
-                    EvacuationAction action = List.of(
-                                    EvacuationAction.PAUSE, EvacuationAction.RESUME, EvacuationAction.FAILBACK)
+                    EvacuationCommand action = List.of(
+                                    EvacuationCommand.PAUSE, EvacuationCommand.RESUME, EvacuationCommand.FAILBACK)
                             .get(random.nextInt(3));
                     simulation.evacuation = action.apply(simulation.evacuation, "", simulation.now)
                             .orElse(simulation.evacuation);
@@ -320,11 +320,11 @@ class EvacuationDeciderTest {
         simulation.healthy = true;
         simulation.otherRegionHealthy = true;
         simulation.capacity = 1000;
-        simulation.evacuation = EvacuationAction.RESUME
+        simulation.evacuation = EvacuationCommand.RESUME
                 .apply(simulation.evacuation, "", simulation.now)
                 .orElse(simulation.evacuation);
         simulation.run(200);
-        simulation.evacuation = EvacuationAction.FAILBACK
+        simulation.evacuation = EvacuationCommand.FAILBACK
                 .apply(simulation.evacuation, "", simulation.now)
                 .orElse(simulation.evacuation);
         simulation.run(200);

@@ -29,7 +29,7 @@ import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Strategy;
-import dev.holdfast.region.evacuation.decision.EvacuationAction;
+import dev.holdfast.region.evacuation.decision.EvacuationCommand;
 import dev.holdfast.region.evacuation.decision.EvacuationDecider;
 import dev.holdfast.region.evacuation.decision.EvacuationSnapshot;
 import dev.holdfast.region.evacuation.decision.RegionHealth;
@@ -456,9 +456,9 @@ final class RegionWorld {
             if (i == seconds / 2) {
                 deployNextRelease();
             }
-            evacuations.replaceAll((_, running) -> EvacuationAction.FAILBACK
+            evacuations.replaceAll((_, running) -> EvacuationCommand.FAILBACK
                     .apply(running, "back", now)
-                    .or(() -> EvacuationAction.ABORT.apply(running, "back", now))
+                    .or(() -> EvacuationCommand.ABORT.apply(running, "back", now))
                     .orElse(running));
             regions.keySet().stream()
                     .filter(region -> Optional.ofNullable(evacuations.get(region))

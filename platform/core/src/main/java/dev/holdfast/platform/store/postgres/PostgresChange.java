@@ -64,7 +64,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     private Revision latest;
     private Duration maxDuration = MAX_DURATION;
 
-    PostgresChange(StoreTables tables, Duration observerTtl, RevisionCounter locked, LongSupplier nanoClock) {
+    PostgresChange(StoreRepositories tables, Duration observerTtl, RevisionCounter locked, LongSupplier nanoClock) {
         super(tables, observerTtl, locked);
         this.nanoClock = nanoClock;
         this.lockedAt = nanoClock.getAsLong();

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 final class PostgresClusterStateStore implements ClusterStateStore {
 
     private final StoreTransactions transactions;
-    private final StoreTables tables;
+    private final StoreRepositories tables;
     private final ChangeFeed feed;
     private final Duration observerTtl;
     private final LongSupplier nanoClock;
@@ -27,7 +27,7 @@ final class PostgresClusterStateStore implements ClusterStateStore {
 
     PostgresClusterStateStore(
             StoreTransactions transactions,
-            StoreTables tables,
+            StoreRepositories tables,
             ChangeFeed feed,
             Duration observerTtl,
             LongSupplier nanoClock,

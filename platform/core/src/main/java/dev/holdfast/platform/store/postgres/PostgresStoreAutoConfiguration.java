@@ -61,7 +61,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 @EnableConfigurationProperties(StoreProperties.class)
 @EntityScan(basePackageClasses = PostgresStoreAutoConfiguration.class)
 @EnableJpaRepositories(basePackageClasses = PostgresStoreAutoConfiguration.class, considerNestedRepositories = true)
-@Import(StoreTables.class)
+@Import(StoreRepositories.class)
 public class PostgresStoreAutoConfiguration {
 
     @Bean
@@ -96,7 +96,7 @@ public class PostgresStoreAutoConfiguration {
     @Bean
     ClusterStateStore clusterStateStore(
             StoreTransactions transactions,
-            StoreTables tables,
+            StoreRepositories tables,
             ChangeFeed feed,
             StoreProperties properties,
             Optional<MeterRegistry> meters) {

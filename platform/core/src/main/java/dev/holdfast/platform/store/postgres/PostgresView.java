@@ -49,13 +49,13 @@ class PostgresView implements StateView {
             .filter(state -> !state.isFinal())
             .collect(Collectors.toUnmodifiableSet());
 
-    final StoreTables tables;
+    final StoreRepositories tables;
     final JdbcClient jdbc;
     private final Duration observerTtl;
     private final Instant now;
     private final Revision revision;
 
-    PostgresView(StoreTables tables, Duration observerTtl, RevisionCounter counter) {
+    PostgresView(StoreRepositories tables, Duration observerTtl, RevisionCounter counter) {
         this.tables = tables;
         this.jdbc = tables.jdbc();
         this.observerTtl = observerTtl;

@@ -64,7 +64,7 @@ public final class PostgresStoreFixture implements AutoCloseable {
     private ClusterStateStore storeWith(ChangeFeed feed, LongSupplier nanoClock) {
         return new PostgresClusterStateStore(
                 context.getBean(StoreTransactions.class),
-                context.getBean(StoreTables.class),
+                context.getBean(StoreRepositories.class),
                 feed,
                 context.getBean(StoreProperties.class).observerTtl(),
                 nanoClock,

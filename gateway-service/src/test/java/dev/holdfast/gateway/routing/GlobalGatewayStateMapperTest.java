@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class GlobalRoutingTest {
+class GlobalGatewayStateMapperTest {
 
     private static final ClusterId GATEWAYS = new ClusterId("gateways");
 
@@ -106,7 +106,7 @@ class GlobalRoutingTest {
 
     /** Returns the settings of the shop cluster as seen by a global gateway. */
     private static ClusterSettings throughGateways(ClusterSettings shop) {
-        ClusterState state = GlobalRouting.substituteRegionalGateways(state(shop, Set.of(), List.of()), GATEWAYS);
+        ClusterState state = GlobalGatewayStateMapper.substituteRegionalGateways(state(shop, Set.of(), List.of()), GATEWAYS);
         return Objects.requireNonNull(state.clusters().get(SHOP)).cluster().settings();
     }
 
@@ -126,7 +126,7 @@ class GlobalRoutingTest {
     @Test
     void hasNoTargetsUntilGatewayClusterIsDeclared() {
         ClusterState state =
-                GlobalRouting.substituteRegionalGateways(state(Set.of(), List.of()), new ClusterId("not-yet"));
+                GlobalGatewayStateMapper.substituteRegionalGateways(state(Set.of(), List.of()), new ClusterId("not-yet"));
         assertThat(serving(RoutingTable.of(state, RoutingTable.EMPTY), SHOP)).isEmpty();
     }
 
@@ -142,7 +142,7 @@ class GlobalRoutingTest {
 
     private static RoutingTable table(Set<String> down, List<String> off) {
         return RoutingTable.of(
-                GlobalRouting.substituteRegionalGateways(state(down, off), GATEWAYS), RoutingTable.EMPTY);
+                GlobalGatewayStateMapper.substituteRegionalGateways(state(down, off), GATEWAYS), RoutingTable.EMPTY);
     }
 
     private static ClusterState state(Set<String> down, List<String> off) {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Operator actions on an evacuation. */
-public enum EvacuationAction {
+public enum EvacuationCommand {
     /** Holds the current stage, and suspends the automatic failback of a failed region. */
     PAUSE,
     RESUME,

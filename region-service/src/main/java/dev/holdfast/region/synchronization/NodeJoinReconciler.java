@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Applies the decisions of {@link SynchronizationDecider} to each cluster that has joining nodes, on one replica at a
  * time. Its in-memory state is disposable: after a lease change, the new holder calls every hook again.
  */
-final class SynchronizationReconciler implements Reconciler<ClusterId> {
+final class NodeJoinReconciler implements Reconciler<ClusterId> {
 
     /** Many nodes can join at once, and each hook call uses a connection. */
     static final int MAX_CONCURRENT_HOOK_CALLS = 64;
@@ -36,7 +36,7 @@ final class SynchronizationReconciler implements Reconciler<ClusterId> {
     /** Nodes per transaction. A full batch takes tens of milliseconds. */
     static final int MARK_BATCH_SIZE = 50;
 
-    private static final Logger log = LoggerFactory.getLogger(SynchronizationReconciler.class);
+    private static final Logger log = LoggerFactory.getLogger(NodeJoinReconciler.class);
 
     private static final ControllerOptions OPTIONS = new ControllerOptions(
             "synchronization", 1, Duration.ofSeconds(5), SynchronizationDecider.MAX_REQUEUE_DELAY);
@@ -67,7 +67,7 @@ final class SynchronizationReconciler implements Reconciler<ClusterId> {
         }
     }
 
-    SynchronizationReconciler(
+    NodeJoinReconciler(
             ReconcilerRuntime runtime,
             Supplier<ClusterState> state,
             SynchronizationHookClient hooks,

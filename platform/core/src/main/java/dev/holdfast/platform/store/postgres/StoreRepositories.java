@@ -4,7 +4,7 @@ import jakarta.persistence.EntityManager;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Provides access to the tables. All components participate in the current transaction. */
-record StoreTables(
+record StoreRepositories(
         EntityManager entities,
         JdbcClient jdbc,
         RegionRow.Queries regions,

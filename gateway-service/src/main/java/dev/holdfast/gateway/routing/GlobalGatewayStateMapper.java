@@ -29,9 +29,9 @@ import java.util.stream.Collectors;
  * balancing, retries and ejection then work as on any gateway, and separately per cluster, so that a cluster that fails
  * everywhere does not eject gateways for other clusters.
  */
-public final class GlobalRouting {
+public final class GlobalGatewayStateMapper {
 
-    private GlobalRouting() {}
+    private GlobalGatewayStateMapper() {}
 
     /**
      * Replaces the nodes of each cluster that has routes with the nodes of {@code gateways}. The balancing and ejection

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests many nodes that join at the same time. */
 @Timeout(60)
-class SynchronizationReconcilerTest {
+class NodeJoinReconcilerTest {
 
-    private static final int NODES = 2 * SynchronizationReconciler.MARK_BATCH_SIZE + 1;
+    private static final int NODES = 2 * NodeJoinReconciler.MARK_BATCH_SIZE + 1;
 
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> StoreFixtures.SOME_TIME);
     private final ClusterStateReplica replica = new ClusterStateReplica(
@@ -102,7 +102,7 @@ class SynchronizationReconcilerTest {
     private Controller<ClusterId> newController() {
         ReconcilerRuntime runtime =
                 new ReconcilerRuntime(instrumented, store, "test", () -> 0, new SimpleMeterRegistry());
-        return new SynchronizationReconciler(
+        return new NodeJoinReconciler(
                         runtime, replica::state, hooks, Thread.ofVirtual().factory())
                 .controller();
     }

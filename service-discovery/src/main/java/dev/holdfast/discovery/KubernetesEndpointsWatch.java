@@ -20,9 +20,9 @@ import org.springframework.core.NestedExceptionUtils;
  * Runs Spring Cloud Kubernetes discovery on informers that start asynchronously and retry indefinitely. The
  * auto-configured informers fail application startup when the API server is down. Thread-safe.
  */
-final class EndpointsWatch implements AutoCloseable {
+final class KubernetesEndpointsWatch implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(EndpointsWatch.class);
+    private static final Logger log = LoggerFactory.getLogger(KubernetesEndpointsWatch.class);
 
     /** Fabric8 doubles this up to five times, so attempts are at most 8 seconds apart. */
     private static final int INITIAL_BACKOFF_MILLIS = 250;
@@ -32,7 +32,7 @@ final class EndpointsWatch implements AutoCloseable {
     private final SharedIndexInformer<Endpoints> endpoints;
     private final DiscoveryClient discovery;
 
-    EndpointsWatch(String namespace) {
+    KubernetesEndpointsWatch(String namespace) {
         Config config = Config.autoConfigure(null);
         config.setWatchReconnectInterval(INITIAL_BACKOFF_MILLIS);
         // Leave retries to the informers. They do not notice an outage while a lower layer is still retrying.

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Remembers why commands keep failing, so that the control plane can name the root cause. Thread-safe. */
-public final class CommandFailures implements CommandHandler {
+public final class FailureTrackingCommandHandler implements CommandHandler {
 
     /** The controller repeats a failing command much sooner than this. */
     private static final Duration RETENTION = Duration.ofMinutes(2);
@@ -22,7 +22,7 @@ public final class CommandFailures implements CommandHandler {
 
     private record Failure(String message, boolean repeated, long at) {}
 
-    public CommandFailures(CommandHandler delegate, LongSupplier nanoClock) {
+    public FailureTrackingCommandHandler(CommandHandler delegate, LongSupplier nanoClock) {
         this.delegate = delegate;
         this.nanoClock = nanoClock;
     }

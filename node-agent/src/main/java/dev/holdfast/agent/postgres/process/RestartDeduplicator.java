@@ -13,7 +13,7 @@ import java.util.Optional;
  * Records the ID of the last restart and the server run that it stopped, so that a repeated command never restarts the
  * server twice. The file is outside the data directory, so that a clone does not copy another node's.
  */
-public final class RestartTracker {
+public final class RestartDeduplicator {
 
     /** The run ID of a server that was not running. */
     private static final String NOT_RUNNING = "none";
@@ -21,7 +21,7 @@ public final class RestartTracker {
     private final Path file;
     private final Path pidFile;
 
-    public RestartTracker(EngineSettings settings) {
+    public RestartDeduplicator(EngineSettings settings) {
         this.file = settings.logFile().resolveSibling("restart");
         this.pidFile = settings.data().resolve("postmaster.pid");
     }

@@ -20,14 +20,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Persists one workload decision and records a journal event that describes it. */
-final class WorkloadRecorder {
+final class WorkloadDecisionWriter {
 
     private static final String ACTOR = "region-service";
 
     private final WorkloadSnapshot snapshot;
     private final WorkloadDecider.Decision decision;
 
-    WorkloadRecorder(WorkloadSnapshot snapshot, WorkloadDecider.Decision decision) {
+    WorkloadDecisionWriter(WorkloadSnapshot snapshot, WorkloadDecider.Decision decision) {
         this.snapshot = snapshot;
         this.decision = decision;
     }
