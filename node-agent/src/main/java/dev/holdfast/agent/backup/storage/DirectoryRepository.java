@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup.storage;
 
+import dev.holdfast.model.backup.WalRange;
 import java.nio.file.LinkOption;
 import java.nio.file.StandardOpenOption;
 import dev.holdfast.agent.disk.DurableFile;
@@ -127,12 +128,13 @@ final class DirectoryRepository implements Repository {
             }
         }
         backups.sort(Comparator.comparing(Backup::timeline).thenComparing(Backup::startLsn));
-        NavigableMap<String, Instant> segments = new TreeMap<>();
+        List<WalRange> ranges = new ArrayList<>();
         List<Timeline> timelines = new ArrayList<>();
         for (String name : names(wal())) {
             Matcher segment = SEGMENT.matcher(name);
             if (segment.matches()) {
-                segments.put(segment.group(1), Files.getLastModifiedTime(wal().resolve(name)).toInstant());
+                Instant archivedAt = Files.getLastModifiedTime(wal().resolve(name)).toInstant();
+                WalFiles.addSegment(ranges, segment.group(1), archivedAt, database.segmentSize());
             } else if (HISTORY.matcher(name).matches()) {
                 try (InputStream input = new GZIPInputStream(Files.newInputStream(wal().resolve(name)))) {
                     timelines.add(WalFiles.timeline(name, new String(input.readAllBytes(), StandardCharsets.UTF_8)));
@@ -143,7 +145,7 @@ final class DirectoryRepository implements Repository {
                 Optional.of(database.systemIdentifier()),
                 database.segmentSize(),
                 backups,
-                WalFiles.ranges(segments, database.segmentSize()),
+                ranges,
                 timelines);
     }
 
@@ -346,7 +348,7 @@ final class DirectoryRepository implements Repository {
 
     private static List<String> names(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.map(entry -> String.valueOf(entry.getFileName())).toList();
+            return entries.map(entry -> String.valueOf(entry.getFileName())).sorted().toList();
         }
     }
 

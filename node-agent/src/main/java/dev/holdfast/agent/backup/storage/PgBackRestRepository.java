@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup.storage;
 
+import dev.holdfast.model.backup.WalRange;
 import java.util.concurrent.atomic.AtomicReference;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.EngineSettings;
@@ -56,6 +57,12 @@ final class PgBackRestRepository implements Repository {
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{16}/([0-9A-F]{24})-[0-9a-f]{40}(\\.\\w+)?");
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
+    private static final Pattern LINE = Pattern.compile("\n");
+
+    /** A listing is a single line of JSON, with an entry for each of possibly millions of segments. */
+    private static final Pattern LINE_OR_ENTRY = Pattern.compile("\n|\\},");
+
+    private static final Pattern LISTED_FILE = Pattern.compile("\"([^\"]+)\":\\{\"type\":\"file\".*\"time\":(\\d+)");
     private static final Pattern PERCENT = Pattern.compile(", (\\d+)\\.\\d+%\\)");
     private static final Pattern LOG_PREFIX = Pattern.compile("^(P\\d+ +)?(ERROR|WARN|INFO|DETAIL): ");
 
@@ -104,26 +111,33 @@ final class PgBackRestRepository implements Repository {
                 .filter(backup -> backup.at("/database/id").equals(database.path("id")))
                 .toList();
         String archive = archivePath(database);
-        NavigableMap<String, Instant> segments = new TreeMap<>();
-        List<Timeline> timelines = new ArrayList<>();
-        for (var file : queryJson("repo-ls", "--recurse", archive).properties()) {
-            Instant time = Instant.ofEpochSecond(file.getValue().path("time").asLong(0));
-            Matcher segment = SEGMENT.matcher(file.getKey());
-            if (segment.matches()) {
-                segments.put(segment.group(1), time);
-            } else if (HISTORY.matcher(file.getKey()).matches()) {
-                String path = archive + "/" + file.getKey();
-                timelines.add(histories.get(
-                        location + " " + path + " " + file.getValue(),
-                        () -> WalFiles.timeline(file.getKey(), query("repo-get", path))));
-            }
-        }
         long segmentSize = segmentSize(backups);
+        List<WalRange> ranges = new ArrayList<>();
+        Map<String, String> historyFiles = new TreeMap<>();
+        List<String> listing = List.of("repo-ls", "--recurse", "--sort=asc", "--output=json", "--log-level-console=error", archive);
+        run(List.of(), listing, LISTING_TIMEOUT, entry -> {
+            Matcher file = LISTED_FILE.matcher(entry);
+            if (file.find()) {
+                Matcher segment = SEGMENT.matcher(file.group(1));
+                if (segment.matches()) {
+                    WalFiles.addSegment(ranges, segment.group(1), Instant.ofEpochSecond(Long.parseLong(file.group(2))), segmentSize);
+                } else if (HISTORY.matcher(file.group(1)).matches()) {
+                    historyFiles.put(file.group(1), file.group());
+                }
+            }
+        });
+        List<Timeline> timelines = new ArrayList<>();
+        for (var file : historyFiles.entrySet()) {
+            String path = archive + "/" + file.getKey();
+            timelines.add(histories.get(
+                    location + " " + archive + " " + file.getValue(),
+                    () -> WalFiles.timeline(file.getKey(), query("repo-get", path))));
+        }
         return new BackupCatalog(
                 Optional.of(database.path("system-id").asString()),
                 segmentSize,
                 backups.stream().map(PgBackRestRepository::toBackup).toList(),
-                WalFiles.ranges(segments, segmentSize),
+                ranges,
                 timelines);
     }
 
@@ -338,7 +352,7 @@ final class PgBackRestRepository implements Repository {
         // Failed requests are retried until this timeout, which must expire first to yield the cause.
         all.addAll(List.of("--io-timeout=5", "--log-level-console=error"));
         StringBuilder output = new StringBuilder();
-        run(List.of(), all, all.contains("--recurse") ? LISTING_TIMEOUT : QUERY_TIMEOUT, line -> output.append(line).append('\n'));
+        run(List.of(), all, QUERY_TIMEOUT, line -> output.append(line).append('\n'));
         return output.toString();
     }
 
@@ -349,8 +363,9 @@ final class PgBackRestRepository implements Repository {
         command.addAll(arguments);
         Map<String, String> environment = new HashMap<>(options(settings.data()));
         environment.putAll(Map.of("PGHOST", "127.0.0.1", "PGPASSWORD", settings.credentials().password()));
+        Pattern separator = arguments.contains("--recurse") ? LINE_OR_ENTRY : LINE;
         List<String> error = new CopyOnWriteArrayList<>();
-        Optional<Integer> exitCode = Program.run(binaries.withUserPrefix(command), environment, timeout, line -> {
+        Optional<Integer> exitCode = Program.run(binaries.withUserPrefix(command), environment, timeout, separator, line -> {
             // An error continues on the following lines that have no prefix.
             boolean hasPrefix = LOG_PREFIX.matcher(line).find();
             if (error.size() < 10 && (hasPrefix ? line.contains("ERROR: ") : !error.isEmpty())) {

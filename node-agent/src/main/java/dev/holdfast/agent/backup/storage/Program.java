@@ -1,5 +1,7 @@
 package dev.holdfast.agent.backup.storage;
 
+import java.util.regex.Pattern;
+import java.util.Scanner;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,20 +23,19 @@ final class Program {
     /**
      * Runs the command to its end, and terminates it after the timeout or on an interrupt.
      *
-     * @param output receives each line of standard output and standard error, on another thread
+     * @param separator splits the output, so that it need not be held in memory
+     * @param output receives each part of standard output and standard error, on another thread
      * @return the exit code, or empty after the timeout
      */
     static Optional<Integer> run(
-            List<String> command, Map<String, String> environment, Duration timeout, Consumer<String> output)
+            List<String> command, Map<String, String> environment, Duration timeout, Pattern separator, Consumer<String> output)
             throws IOException, InterruptedException {
         ProcessBuilder builder = PostgresBinaries.processBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(environment);
         Process process = builder.start();
         Thread reader = Thread.ofPlatform().name("program-output").daemon().start(() -> {
-            try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-                lines.lines().forEach(output);
-            } catch (IOException | UncheckedIOException e) {
-                output.accept("ERROR: cannot read the output: " + e.getMessage());
+            try (Scanner parts = new Scanner(process.getInputStream(), StandardCharsets.UTF_8)) {
+                parts.useDelimiter(separator).forEachRemaining(output);
             }
         });
         try {

@@ -22,19 +22,15 @@ public final class WalFiles {
         return high * ((1L << 32) / segmentSize) + Long.parseLong(name, 2 * FIELD_DIGITS, 3 * FIELD_DIGITS, 16);
     }
 
-    /** Groups segments, given by name with the time of archiving, into consecutive ranges. */
-    static List<WalRange> ranges(NavigableMap<String, Instant> segments, long segmentSize) {
-        List<WalRange> ranges = new ArrayList<>();
-        segments.forEach((name, archivedAt) -> {
-            int timeline = Math.toIntExact(WalDirectory.timelineOf(name));
-            long number = segmentNumber(name, segmentSize);
-            boolean continues = !ranges.isEmpty()
-                    && ranges.getLast().timeline() == timeline
-                    && ranges.getLast().lastSegment() == number - 1;
-            long first = continues ? ranges.removeLast().firstSegment() : number;
-            ranges.add(new WalRange(timeline, first, number, archivedAt));
-        });
-        return ranges;
+    /** Extends the last range with the segment, or starts a new range. Segments must be added in the order of their names. */
+    static void addSegment(List<WalRange> ranges, String name, Instant archivedAt, long segmentSize) {
+        int timeline = Math.toIntExact(WalDirectory.timelineOf(name));
+        long number = segmentNumber(name, segmentSize);
+        boolean continues = !ranges.isEmpty()
+                && ranges.getLast().timeline() == timeline
+                && ranges.getLast().lastSegment() == number - 1;
+        long first = continues ? ranges.removeLast().firstSegment() : number;
+        ranges.add(new WalRange(timeline, first, number, archivedAt));
     }
 
     static Timeline timeline(String fileName, String content) throws PostgresException {
