@@ -188,7 +188,9 @@ final class AgentUnderTest implements AutoCloseable {
 
     Connection connect() throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://" + address() + "/postgres?connectTimeout=5&ApplicationName=user", USER, settings.getOrDefault("holdfast.agent.postgres.password", PASSWORD));
+                "jdbc:postgresql://" + address() + "/postgres?connectTimeout=5&ApplicationName=user",
+                USER,
+                settings.getOrDefault("holdfast.agent.postgres.password", PASSWORD));
     }
 
     String sql(String sql) throws SQLException {

@@ -1,5 +1,9 @@
 package dev.holdfast.agent;
 
+import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
@@ -24,15 +28,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Damages real repositories, and checks that every fault is named and nothing is lost. */
 class BackupFaultsOnPostgresIT {
@@ -47,7 +47,8 @@ class BackupFaultsOnPostgresIT {
     }
 
     private BackupLocation location() throws IOException {
-        return BackupNode.location(Map.of("directory", Files.createDirectories(repository()).toString()));
+        return BackupNode.location(
+                Map.of("directory", Files.createDirectories(repository()).toString()));
     }
 
     private BackupNode start(String pgbackrest, BackupLocation location) throws Exception {
@@ -56,7 +57,11 @@ class BackupFaultsOnPostgresIT {
 
     private static JobAction verify(String... queries) {
         return new JobAction.VerifyBackup(
-                LATEST, Stream.of(queries).map(sql -> new ConsistencyCheck("query", "postgres", sql)).toList(), Map.of());
+                LATEST,
+                Stream.of(queries)
+                        .map(sql -> new ConsistencyCheck("query", "postgres", sql))
+                        .toList(),
+                Map.of());
     }
 
     @Test
@@ -90,16 +95,24 @@ class BackupFaultsOnPostgresIT {
             assertThat(failWithDamaged(node, location, segments.get(1))).contains(segments.get(1));
             assertThat(failWithDamaged(node, location, segments.get(2))).contains(segments.get(2));
             assertThat(failWithDamaged(node, location, table)).contains(table);
-            assertThat(node.fail(location, verify("SELECT count(*) = 7 FROM ledger"))).contains("returned f");
-            assertThat(node.api().catalog(location).backups().getLast().verifiedAt()).isEmpty();
+            assertThat(node.fail(location, verify("SELECT count(*) = 7 FROM ledger")))
+                    .contains("returned f");
+            assertThat(node.api().catalog(location).backups().getLast().verifiedAt())
+                    .isEmpty();
 
             BackupCatalog before = node.api().catalog(location);
-            VerificationReport report = node.succeed(location, verify("SELECT count(*) FROM ledger")).verification().orElseThrow();
+            VerificationReport report = node.succeed(location, verify("SELECT count(*) FROM ledger"))
+                    .verification()
+                    .orElseThrow();
 
-            assertThat(report.checks()).anyMatch(check -> check.startsWith("amcheck passed")).contains("Query query returned 100003.");
+            assertThat(report.checks())
+                    .anyMatch(check -> check.startsWith("amcheck passed"))
+                    .contains("Query query returned 100003.");
             BackupCatalog after = node.api().catalog(location);
             assertThat(after.backups().getLast().verifiedAt()).isPresent();
-            assertThat(after.timelineIds()).as("the scratch instance archived nothing").isEqualTo(before.timelineIds());
+            assertThat(after.timelineIds())
+                    .as("the scratch instance archived nothing")
+                    .isEqualTo(before.timelineIds());
             assertThat(node.agent.directory.resolve("pgdata.scratch")).doesNotExist();
         }
     }
@@ -113,7 +126,8 @@ class BackupFaultsOnPostgresIT {
             node.agent.sql("UPDATE pg_index SET indisready = true WHERE indexrelid = 'ledger_pkey'::regclass");
             node.backUp(location, BackupType.FULL);
 
-            assertThat(node.fail(location, verify())).contains("amcheck failed on public.ledger_pkey in database postgres");
+            assertThat(node.fail(location, verify()))
+                    .contains("amcheck failed on public.ledger_pkey in database postgres");
         }
     }
 
@@ -142,11 +156,17 @@ class BackupFaultsOnPostgresIT {
 
             BackupCatalog catalog = node.api().catalog(location);
             assertThat(catalog.backups()).extracting(Backup::label).containsExactly(snapshot, verified, newest);
-            assertThat(catalog.wal()).as("only the own WAL of the older backups is kept").hasSize(3);
-            assertThat(new RecoveryPlanner(catalog).findMissingWal(catalog.backups().getLast())).isEmpty();
+            assertThat(catalog.wal())
+                    .as("only the own WAL of the older backups is kept")
+                    .hasSize(3);
+            assertThat(new RecoveryPlanner(catalog)
+                            .findMissingWal(catalog.backups().getLast()))
+                    .isEmpty();
             node.succeed(location, new JobAction.ReleaseSnapshot("empty"));
             node.succeed(location, new JobAction.ApplyRetention());
-            assertThat(node.api().catalog(location).backups()).extracting(Backup::label).containsExactly(verified, newest);
+            assertThat(node.api().catalog(location).backups())
+                    .extracting(Backup::label)
+                    .containsExactly(verified, newest);
         }
     }
 
@@ -181,7 +201,9 @@ class BackupFaultsOnPostgresIT {
         try (BackupNode node = start(withPgBackRest ? BackupTools.pgbackrest().toString() : "", location)) {
             Backup backup = node.backUp(location, BackupType.FULL);
             Path filler = repository().resolve("filler");
-            Files.write(filler, new byte[Math.toIntExact(Files.getFileStore(repository()).getUsableSpace() - (1 << 20))]);
+            Files.write(
+                    filler,
+                    new byte[Math.toIntExact(Files.getFileStore(repository()).getUsableSpace() - (1 << 20))]);
             node.insert(1, 10);
 
             assertThat(node.fail(location, FULL)).contains("No space left on device");
@@ -206,8 +228,11 @@ class BackupFaultsOnPostgresIT {
             for (BackupLocation wrong : List.of(
                     BackupNode.location(Map.of("directory", path, "encryptionKey", "the-wrong-key-123")),
                     BackupNode.location(Map.of("directory", path)))) {
-                assertThat(node.api().configureArchive(wrong).error().orElseThrow()).contains("encryptionKey is wrong");
-                assertThat(node.fail(wrong, BackupNode.stage(LATEST))).contains("encryptionKey is wrong").doesNotContain("key-123");
+                assertThat(node.api().configureArchive(wrong).error().orElseThrow())
+                        .contains("encryptionKey is wrong");
+                assertThat(node.fail(wrong, BackupNode.stage(LATEST)))
+                        .contains("encryptionKey is wrong")
+                        .doesNotContain("key-123");
             }
             BackupLocation unreachable = BackupNode.location(Map.of(
                     "s3",
@@ -217,10 +242,13 @@ class BackupFaultsOnPostgresIT {
                             "pathStyle", true,
                             "accessKeyId", "id",
                             "secretAccessKey", "secret")));
-            assertThat(node.api().configureArchive(unreachable).error().orElseThrow()).contains("Connection refused");
+            assertThat(node.api().configureArchive(unreachable).error().orElseThrow())
+                    .contains("Connection refused");
 
             node.agent.sql("SELECT pg_switch_wal() FROM pg_current_xact_id()");
-            await().until(() -> node.agent.sql("SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'").equals("0"));
+            await().until(() -> node.agent
+                    .sql("SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'")
+                    .equals("0"));
         }
     }
 
@@ -231,7 +259,8 @@ class BackupFaultsOnPostgresIT {
                 BackupNode other = new BackupNode("db-2", directory, TestPostgresBinaries.binDir(), "")) {
             other.agent.start().execute(1, 1, new CommandAction.Create(BackupSettings.PARAMETERS));
 
-            assertThat(other.api().configureArchive(location).error().orElseThrow()).contains("another database");
+            assertThat(other.api().configureArchive(location).error().orElseThrow())
+                    .contains("another database");
             assertThat(other.fail(location, FULL)).contains("another database");
         }
     }
@@ -250,7 +279,10 @@ class BackupFaultsOnPostgresIT {
                     Statement statement = blocker.createStatement()) {
                 // The job's first query reads this catalog, so it is certainly running when it is canceled.
                 statement.execute("BEGIN; LOCK pg_stat_archiver");
-                assertThat(node.api().runJob(canceled, node.request(location, FULL)).state()).isEqualTo(JobStatus.State.RUNNING);
+                assertThat(node.api()
+                                .runJob(canceled, node.request(location, FULL))
+                                .state())
+                        .isEqualTo(JobStatus.State.RUNNING);
                 assertThat(node.api().runningJobs()).extracting(JobStatus::id).containsExactly(canceled);
                 await().until(() -> node.api().cancelJob(canceled).state() == JobStatus.State.CANCELED);
             }
@@ -293,6 +325,8 @@ class BackupFaultsOnPostgresIT {
     }
 
     private static void command(String... command) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).as(command[0]).isZero();
+        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor())
+                .as(command[0])
+                .isZero();
     }
 }

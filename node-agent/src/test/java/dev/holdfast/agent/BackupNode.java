@@ -1,5 +1,7 @@
 package dev.holdfast.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupAgentApi;
@@ -22,7 +24,7 @@ import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Drives the backup API of an {@link AgentUnderTest} as failover-service does. */
 final class BackupNode implements AutoCloseable {
 
@@ -40,7 +42,8 @@ final class BackupNode implements AutoCloseable {
                 new ClusterId("orders"),
                 HoldfastJson.jsonMapper()
                         .convertValue(
-                                Map.of("repository", repository, "retention", Map.of("fullBackups", 1)), BackupSettings.class));
+                                Map.of("repository", repository, "retention", Map.of("fullBackups", 1)),
+                                BackupSettings.class));
     }
 
     /** Creates a database that archives to the location and has an empty table {@code ledger}. */
@@ -96,7 +99,8 @@ final class BackupNode implements AutoCloseable {
     /** Commits the rows, and returns the time after the commit. */
     Instant insert(int first, int last) throws SQLException {
         agent.sql("INSERT INTO ledger SELECT generate_series(" + first + ", " + last + ")");
-        return OffsetDateTime.parse(agent.sql("SELECT to_json(clock_timestamp()) #>> '{}'")).toInstant();
+        return OffsetDateTime.parse(agent.sql("SELECT to_json(clock_timestamp()) #>> '{}'"))
+                .toInstant();
     }
 
     /** Returns the number of rows and the highest ID. */

@@ -1,5 +1,9 @@
 package dev.holdfast.agent;
 
+import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
@@ -16,15 +20,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Restores real databases from real repositories, to every kind of target. */
 class RestoreOnPostgresIT {
@@ -41,7 +41,8 @@ class RestoreOnPostgresIT {
     @ParameterizedTest
     @ValueSource(ints = {15, 18})
     void restoresFromDirectoryToTimeAcrossFailover(int version) throws Exception {
-        restoreAcrossFailover(BackupTools.postgresBinDir(version), BackupTools.pgbackrest().toString(), inDirectory());
+        restoreAcrossFailover(
+                BackupTools.postgresBinDir(version), BackupTools.pgbackrest().toString(), inDirectory());
     }
 
     @Tag("system")
@@ -79,15 +80,21 @@ class RestoreOnPostgresIT {
         }
         try (BackupNode replacement = new BackupNode("db-3", directory, binDir, pgbackrest)) {
             // The new installation does not know the old password.
-            replacement.agent.with("holdfast.agent.postgres.password", "new 'pass\\word").start();
+            replacement
+                    .agent
+                    .with("holdfast.agent.postgres.password", "new 'pass\\word")
+                    .start();
 
             replacement.restore(1, location, LATEST.withTime(Optional.of(target)));
 
             assertThat(replacement.ledger()).isEqualTo("400/400");
-            assertThat(replacement.agent.report().position().orElseThrow().timeline()).isEqualTo(3);
+            assertThat(replacement.agent.report().position().orElseThrow().timeline())
+                    .isEqualTo(3);
             replacement.insert(1001, 1001);
-            assertThat(replacement.backUp(location, BackupType.INCREMENTAL).type()).isEqualTo(BackupType.FULL);
-            assertThat(replacement.api().catalog(location).histories().getLast().restoredAt()).isPresent();
+            assertThat(replacement.backUp(location, BackupType.INCREMENTAL).type())
+                    .isEqualTo(BackupType.FULL);
+            assertThat(replacement.api().catalog(location).histories().getLast().restoredAt())
+                    .isPresent();
         }
     }
 
@@ -104,7 +111,8 @@ class RestoreOnPostgresIT {
 
     private void restoreInPlace(String pgbackrest) throws Exception {
         BackupLocation location = inDirectory();
-        try (BackupNode node = new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), pgbackrest).create(location)) {
+        try (BackupNode node =
+                new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), pgbackrest).create(location)) {
             node.insert(1, 10);
             node.succeed(location, new JobAction.TakeBackup(BackupType.FULL, Optional.of("ten")));
             node.insert(11, 20);
@@ -117,7 +125,10 @@ class RestoreOnPostgresIT {
             // Both targets pass planning, because only replay can tell that they are never reached.
             assertThat(node.fail(location, BackupNode.stage(LATEST.withRestorePoint(Optional.of("unknown")))))
                     .contains("Recovery did not reach restore point unknown");
-            assertThat(node.fail(location, BackupNode.stage(LATEST.withTime(Optional.of(node.insert(41, 41).minusNanos(1000))))))
+            assertThat(node.fail(
+                            location,
+                            BackupNode.stage(LATEST.withTime(
+                                    Optional.of(node.insert(41, 41).minusNanos(1000))))))
                     .containsAnyOf("has no commit after it", "after the end of the archived WAL");
             assertThat(node.ledger()).isEqualTo("41/41");
             assertThat(node.agent.directory.resolve("pgdata.restore")).doesNotExist();
@@ -129,7 +140,9 @@ class RestoreOnPostgresIT {
             node.restore(3, location, LATEST.withRestorePoint(Optional.of("it's twenty")));
             assertThat(node.ledger()).isEqualTo("20/20");
             node.restore(4, location, LATEST.withTime(Optional.of(forty)));
-            assertThat(node.ledger()).as("a time before the restores undoes them").isEqualTo("40/40");
+            assertThat(node.ledger())
+                    .as("a time before the restores undoes them")
+                    .isEqualTo("40/40");
             node.restore(5, location, LATEST.withSnapshot(Optional.of("ten")));
             assertThat(node.ledger()).isEqualTo("10/10");
             node.insert(99, 99);
@@ -149,12 +162,17 @@ class RestoreOnPostgresIT {
             node.insert(1, 5);
             CommandAction restore = new CommandAction.Restore(job, Map.of());
 
-            assertThat(node.agent.api().execute(node.agent.command(1, 2, restore)).detail()).contains("must be fenced");
+            assertThat(node.agent
+                            .api()
+                            .execute(node.agent.command(1, 2, restore))
+                            .detail())
+                    .contains("must be fenced");
             node.agent.execute(2, 3, new CommandAction.Fence(CommandAction.FenceMode.FAST));
             node.agent.stopAgent();
             node.agent.start();
             CommandAction other = new CommandAction.Restore(UUID.randomUUID(), Map.of());
-            assertThat(node.agent.api().execute(node.agent.command(2, 4, other)).detail()).contains("is missing");
+            assertThat(node.agent.api().execute(node.agent.command(2, 4, other)).detail())
+                    .contains("is missing");
             node.agent.execute(2, 5, restore);
             node.insert(100, 100);
             node.agent.execute(2, 5, restore);
@@ -171,7 +189,9 @@ class RestoreOnPostgresIT {
     }
 
     private BackupLocation inDirectory() throws IOException {
-        return BackupNode.location(Map.of("directory", Files.createDirectory(directory.resolve("it's 100%")).toString()));
+        return BackupNode.location(Map.of(
+                "directory",
+                Files.createDirectory(directory.resolve("it's 100%")).toString()));
     }
 
     @Test
@@ -180,7 +200,8 @@ class RestoreOnPostgresIT {
         try (BackupNode source = new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), "").create(location);
                 BackupNode copy = new BackupNode("db-2", directory, TestPostgresBinaries.binDir(), "")) {
             source.backUp(location, BackupType.FULL);
-            source.agent.sql("CREATE TABLESPACE other LOCATION '" + Files.createDirectory(directory.resolve("other")) + "'");
+            source.agent.sql(
+                    "CREATE TABLESPACE other LOCATION '" + Files.createDirectory(directory.resolve("other")) + "'");
             source.succeed(location, new JobAction.ArchiveWal());
             copy.agent.start();
 

@@ -1,5 +1,7 @@
 package dev.holdfast.region;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
@@ -8,6 +10,7 @@ import dev.holdfast.platform.snapshot.UnfinishedWork;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.region.deployment.decision.DeploymentAction;
+import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
@@ -23,9 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import tools.jackson.databind.json.JsonMapper;
-import dev.holdfast.region.deployment.model.Deployment;
 
 /** Checks that the import of a control-plane snapshot pauses the documents that this service stores. */
 class ImportedWorkTest {

@@ -3,6 +3,7 @@ package dev.holdfast.api;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+
 /**
  * The declared size of an application in one region.
  *

@@ -1,8 +1,8 @@
 package dev.holdfast.client;
 
-import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;

@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
+
 /** Configures backups, their schedules and their operations. */
 @Configuration(proxyBeanMethods = false)
 class BackupConfiguration {
@@ -41,7 +42,8 @@ class BackupConfiguration {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
         Map<Endpoint, BackupAgentApi> agents = new ConcurrentHashMap<>();
         return new JobClient(address -> agents.computeIfAbsent(
-                address, _ -> clients.newClient(BackupAgentApi.class, URI.create("http://" + address), RESPONSE_TIMEOUT)));
+                address,
+                _ -> clients.newClient(BackupAgentApi.class, URI.create("http://" + address), RESPONSE_TIMEOUT)));
     }
 
     @Bean
@@ -69,7 +71,12 @@ class BackupConfiguration {
         Controller<ClusterId> controller = runtime.newController(
                 new ControllerOptions("backups", ControllerOptions.WORKER_PER_KEY, LEASE, RETRY_INTERVAL),
                 new BackupReconciler(
-                        runtime.store(), replica::state, queries, jobs, new BackupMetrics(runtime.meters()), UUID::randomUUID));
+                        runtime.store(),
+                        replica::state,
+                        queries,
+                        jobs,
+                        new BackupMetrics(runtime.meters()),
+                        UUID::randomUUID));
         replica.onClusterChange(controller::wake);
         return controller;
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.failover.backup;
 
 import dev.holdfast.model.journal.JournalEventType;
+
 /** The journal events of backups, in addition to those of their operations. */
 public enum BackupEvent implements JournalEventType {
     BACKUPS_ENABLED,

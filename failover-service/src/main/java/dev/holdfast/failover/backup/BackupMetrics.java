@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
 /** Publishes the state of the backups of the clusters that this replica owns. Thread-safe. */
 final class BackupMetrics {
 
@@ -36,38 +37,70 @@ final class BackupMetrics {
 
     private List<Gauge> register(ClusterId cluster) {
         return List.of(
-                Gauge.builder("holdfast.backups.last.completed", time(cluster, status -> status.backups().stream().map(Backup::completedAt)))
+                Gauge.builder(
+                                "holdfast.backups.last.completed",
+                                time(
+                                        cluster,
+                                        status -> status.backups().stream().map(Backup::completedAt)))
                         .description("Unix time at which the newest backup ended; 0 if none is known")
                         .baseUnit("seconds")
                         .tag("cluster", cluster.value())
                         .register(registry),
-                Gauge.builder("holdfast.backups.last.verified", time(cluster, status -> status.backups().stream().flatMap(backup -> backup.verifiedAt().stream())))
+                Gauge.builder(
+                                "holdfast.backups.last.verified",
+                                time(
+                                        cluster,
+                                        status -> status.backups().stream()
+                                                .flatMap(backup -> backup.verifiedAt().stream())))
                         .description("Unix time of the last successful restore verification; 0 if none is known")
                         .baseUnit("seconds")
                         .tag("cluster", cluster.value())
                         .register(registry),
-                Gauge.builder("holdfast.backups.recoverable.until", time(cluster, status -> status.windows().stream().map(RecoveryWindow::until)))
+                Gauge.builder(
+                                "holdfast.backups.recoverable.until",
+                                time(
+                                        cluster,
+                                        status -> status.windows().stream().map(RecoveryWindow::until)))
                         .description("Unix time at which the newest recovery window ends; 0 if there is none")
                         .baseUnit("seconds")
                         .tag("cluster", cluster.value())
                         .register(registry),
-                Gauge.builder("holdfast.backups.size", value(cluster, status -> status.backups().stream().mapToLong(Backup::repositoryBytes).sum()))
+                Gauge.builder(
+                                "holdfast.backups.size",
+                                value(
+                                        cluster,
+                                        status -> status.backups().stream()
+                                                .mapToLong(Backup::repositoryBytes)
+                                                .sum()))
                         .description("Space that backups use in the repository, excluding WAL")
                         .baseUnit("bytes")
                         .tag("cluster", cluster.value())
                         .register(registry),
-                Gauge.builder("holdfast.backups.pending.segments", value(cluster, status -> status.pendingSegments().map(Double::valueOf).orElse(Double.NaN)))
+                Gauge.builder(
+                                "holdfast.backups.pending.segments",
+                                value(
+                                        cluster,
+                                        status -> status.pendingSegments()
+                                                .map(Double::valueOf)
+                                                .orElse(Double.NaN)))
                         .description("Completed WAL files that the primary has not archived yet")
                         .tag("cluster", cluster.value())
                         .register(registry),
-                Gauge.builder("holdfast.backups.problems", value(cluster, status -> status.problems().size()))
+                Gauge.builder(
+                                "holdfast.backups.problems",
+                                value(cluster, status -> status.problems().size()))
                         .description("Problems with archiving, backups or verification; the backup status lists them")
                         .tag("cluster", cluster.value())
                         .register(registry));
     }
 
     private Supplier<Number> time(ClusterId cluster, Function<BackupStatus, Stream<Instant>> times) {
-        return value(cluster, status -> times.apply(status).mapToLong(Instant::getEpochSecond).max().orElse(0));
+        return value(
+                cluster,
+                status -> times.apply(status)
+                        .mapToLong(Instant::getEpochSecond)
+                        .max()
+                        .orElse(0));
     }
 
     private Supplier<Number> value(ClusterId cluster, Function<BackupStatus, Number> value) {

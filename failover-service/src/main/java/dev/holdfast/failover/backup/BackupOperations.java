@@ -1,6 +1,5 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.json.HoldfastJson;
@@ -15,6 +14,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationDefinition;
@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
+
 /** Defines the operations on a cluster's repository. They exclude each other, but no failover, drain or restart. */
 public final class BackupOperations {
 
@@ -92,7 +93,8 @@ public final class BackupOperations {
     }
 
     /** Defines a backup of the primary, followed by retention. A snapshot is a full backup with a name. */
-    public static OperationDefinition backUp(StateView view, ClusterId cluster, BackupType type, Optional<String> snapshot) {
+    public static OperationDefinition backUp(
+            StateView view, ClusterId cluster, BackupType type, Optional<String> snapshot) {
         requireLocation(FailoverCommands.requirePostgresCluster(view, cluster).cluster());
         FailoverCommands.requirePrimary(view, cluster);
         return define(
@@ -110,7 +112,8 @@ public final class BackupOperations {
         requireConsistent(target);
         Node node = standbysFirst(snapshot).stream()
                 .findFirst()
-                .orElseThrow(() -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Cluster " + cluster + " has no node."));
+                .orElseThrow(
+                        () -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Cluster " + cluster + " has no node."));
         return define(VERIFICATION, cluster, target, step(VERIFY, Optional.of(node.id())));
     }
 
@@ -149,8 +152,13 @@ public final class BackupOperations {
         return MAPPER.convertValue(graph.operation().parameters(), type);
     }
 
-    private static OperationDefinition define(String type, ClusterId cluster, Object parameters, OperationStep... steps) {
+    private static OperationDefinition define(
+            String type, ClusterId cluster, Object parameters, OperationStep... steps) {
         return new OperationDefinition(
-                type, OperationSubject.of(cluster, Optional.empty()), locks(cluster), toParameters(parameters), List.of(steps));
+                type,
+                OperationSubject.of(cluster, Optional.empty()),
+                locks(cluster),
+                toParameters(parameters),
+                List.of(steps));
     }
 }

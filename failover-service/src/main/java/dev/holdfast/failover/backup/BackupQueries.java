@@ -1,6 +1,5 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemException;
@@ -12,16 +11,18 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.web.client.RestClientException;
-import dev.holdfast.platform.store.operation.Operation;
+
 /** Collects the state of a cluster's backups from its agents. Methods block, so call them outside of transactions. */
 public final class BackupQueries {
 
@@ -37,10 +38,7 @@ public final class BackupQueries {
 
     /** The inputs from the store. */
     record StoredBackups(
-            ClusterSnapshot cluster,
-            BackupState state,
-            Optional<Operation> active,
-            Optional<Operation> lastBackup) {
+            ClusterSnapshot cluster, BackupState state, Optional<Operation> active, Optional<Operation> lastBackup) {
 
         static StoredBackups read(StateView view, ClusterId id) {
             return new StoredBackups(
@@ -60,7 +58,8 @@ public final class BackupQueries {
      */
     public BackupStatus status(ClusterId id) {
         StoredBackups stored = store.read(view -> StoredBackups.read(view, id));
-        BackupLocation location = BackupOperations.requireLocation(stored.cluster().cluster());
+        BackupLocation location =
+                BackupOperations.requireLocation(stored.cluster().cluster());
         List<String> problems = new ArrayList<>();
         Optional<ArchiveStatus> primary = configureArchiving(stored.cluster(), location, problems);
         BackupCatalog catalog = BackupCatalog.EMPTY;
@@ -72,15 +71,18 @@ public final class BackupQueries {
         }
         stored.lastBackup()
                 .filter(operation -> operation.state() == OperationState.FAILED)
-                .ifPresent(operation -> problems.add("The last backup failed. " + operation.outcome().orElse("")));
+                .ifPresent(operation -> problems.add(
+                        "The last backup failed. " + operation.outcome().orElse("")));
         stored.state()
                 .lastVerification()
                 .filter(report -> !report.problems().isEmpty())
-                .ifPresent(report -> problems.add("The last verification failed. " + String.join(" ", report.problems())));
+                .ifPresent(
+                        report -> problems.add("The last verification failed. " + String.join(" ", report.problems())));
         return new BackupStatus(
                 id,
                 location.settings().repository().location(),
-                primary.filter(status -> status.enabled() && status.error().isEmpty()).isPresent(),
+                primary.filter(status -> status.enabled() && status.error().isEmpty())
+                        .isPresent(),
                 primary.map(ArchiveStatus::pendingSegments),
                 catalog.backups(),
                 new RecoveryPlanner(catalog).windows(),
@@ -100,13 +102,15 @@ public final class BackupQueries {
      */
     public BackupCatalog catalog(ClusterId id) {
         ClusterSnapshot cluster = store.read(view -> FailoverCommands.requirePostgresCluster(view, id));
-        return jobs.catalog(BackupOperations.standbysFirst(cluster), BackupOperations.requireLocation(cluster.cluster()));
+        return jobs.catalog(
+                BackupOperations.standbysFirst(cluster), BackupOperations.requireLocation(cluster.cluster()));
     }
 
     private static List<String> findCatalogProblems(BackupCatalog catalog, BackupSettings settings) {
         return catalog.backups().isEmpty()
                 ? List.of(NO_BACKUP)
-                : new RecoveryPlanner(catalog).findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom());
+                : new RecoveryPlanner(catalog)
+                        .findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom());
     }
 
     /** The primary comes first, because it initializes the repository. Returns its status. */
@@ -131,7 +135,8 @@ public final class BackupQueries {
         try {
             ArchiveStatus status = jobs.agentOf(node).configureArchive(location);
             if (status.error().isPresent()) {
-                problems.add("Node " + node.id() + " cannot archive WAL: " + status.error().get());
+                problems.add("Node " + node.id() + " cannot archive WAL: "
+                        + status.error().get());
             } else if (!status.enabled()) {
                 problems.add("Node " + node.id() + " must be restarted to enable WAL archiving. Standbys are restarted"
                         + " automatically; switch over or restart the primary.");

@@ -1,12 +1,12 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.client.RestClientException;
+
 /**
  * Keeps each cluster's agents configured with its repository, takes the first backup, and publishes the state of the
  * backups in metrics and the journal.
@@ -78,7 +79,9 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         Set<ClusterId> keys = known;
         if (keys == null) {
             keys = ConcurrentHashMap.newKeySet();
-            keys.addAll(store.read(view -> view.resources(BackupState.TYPE)).stream().map(BackupState::cluster).toList());
+            keys.addAll(store.read(view -> view.resources(BackupState.TYPE)).stream()
+                    .map(BackupState::cluster)
+                    .toList());
             known = keys;
         }
         for (ClusterSnapshot snapshot : cache.get().clusters().values()) {
@@ -109,15 +112,23 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         boolean isNewProblem = !status.problems().isEmpty()
                 && problemsSince.computeIfAbsent(id, _ -> now).plus(INTERVAL).isAfter(now);
         Function<StateView, Optional<BackupEvent>> event = view -> findEvent(view, status, isNewProblem);
-        context.commit(store.read(event), Optional::isPresent, event, (change, type) -> record(change, type.orElseThrow(), status));
+        context.commit(
+                store.read(event),
+                Optional::isPresent,
+                event,
+                (change, type) -> record(change, type.orElseThrow(), status));
         if (status.archiving() && status.problems().contains(BackupQueries.NO_BACKUP)) {
             Function<StateView, Boolean> due = view -> isFirstBackupDue(view, id);
-            context.commit(store.read(due), Boolean::booleanValue, due, (change, _) -> Operations.start(
-                    change,
-                    new OperationId(ids.get()),
-                    BackupOperations.backUp(change, id, BackupType.FULL, Optional.empty()),
-                    Optional.empty(),
-                    ACTOR));
+            context.commit(
+                    store.read(due),
+                    Boolean::booleanValue,
+                    due,
+                    (change, _) -> Operations.start(
+                            change,
+                            new OperationId(ids.get()),
+                            BackupOperations.backUp(change, id, BackupType.FULL, Optional.empty()),
+                            Optional.empty(),
+                            ACTOR));
         }
         return isNewProblem ? SHORT_INTERVAL : INTERVAL;
     }
@@ -152,7 +163,8 @@ final class BackupReconciler implements Reconciler<ClusterId> {
     }
 
     private static boolean isFirstBackupDue(StateView view, ClusterId id) {
-        if (view.primary(id).isEmpty() || view.cluster(id).flatMap(BackupOperations::location).isEmpty()) {
+        if (view.primary(id).isEmpty()
+                || view.cluster(id).flatMap(BackupOperations::location).isEmpty()) {
             return false;
         }
         BackupQueries.StoredBackups stored = BackupQueries.StoredBackups.read(view, id);
@@ -180,9 +192,11 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         if (pending) {
             return context.backOff();
         }
-        Function<StateView, Boolean> isStored = view -> view.resource(BackupState.TYPE, id).isPresent();
+        Function<StateView, Boolean> isStored =
+                view -> view.resource(BackupState.TYPE, id).isPresent();
         context.commit(store.read(isStored), Boolean::booleanValue, isStored, (change, _) -> {
-            change.record(JournalEntry.of(BackupEvent.BACKUPS_DISABLED, ACTOR, "Disabled backups. The repository is unchanged.")
+            change.record(JournalEntry.of(
+                            BackupEvent.BACKUPS_DISABLED, ACTOR, "Disabled backups. The repository is unchanged.")
                     .about(id));
             change.delete(BackupState.TYPE, id);
         });

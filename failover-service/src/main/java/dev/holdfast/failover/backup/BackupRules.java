@@ -1,6 +1,5 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
@@ -13,6 +12,7 @@ import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+
 /** The steps of backups, verifications and snapshot deletions. Each runs one job on an agent. */
 final class BackupRules implements OperationRules<StepCall> {
 
@@ -69,12 +70,24 @@ final class BackupRules implements OperationRules<StepCall> {
                 onPrimary(step, "Removing the snapshot's name.", BackupOperations.parameters(graph, JobAction.class));
             case BackupOperations.APPLY_RETENTION ->
                 onPrimary(step, "Deleting expired backups and WAL.", new JobAction.ApplyRetention())
-                        .withSkipReason(Optional.of("A restore is reading the repository.").filter(_ -> isBeingRestored));
-            case BackupOperations.VERIFY -> job(step, "Restoring into a scratch instance.", (snapshot, location) -> verify(step, snapshot, location));
+                        .withSkipReason(Optional.of("A restore is reading the repository.")
+                                .filter(_ -> isBeingRestored));
+            case BackupOperations.VERIFY ->
+                job(
+                        step,
+                        "Restoring into a scratch instance.",
+                        (snapshot, location) -> verify(step, snapshot, location));
             case CANCEL ->
-                PolledStep.of(graph, step, calls, "Canceling the job.", Duration.ofMinutes(2), () -> jobs.cancel(
-                                cluster.map(ClusterSnapshot::nodes).orElse(List.of()),
-                                jobId(graph.step(step.dependsOn().getFirst()).orElseThrow())))
+                PolledStep.of(
+                                graph,
+                                step,
+                                calls,
+                                "Canceling the job.",
+                                Duration.ofMinutes(2),
+                                () -> jobs.cancel(
+                                        cluster.map(ClusterSnapshot::nodes).orElse(List.of()),
+                                        jobId(graph.step(step.dependsOn().getFirst())
+                                                .orElseThrow())))
                         .withOptional(true);
             default -> throw new IllegalArgumentException("Unknown step " + step.kind());
         };
@@ -86,17 +99,28 @@ final class BackupRules implements OperationRules<StepCall> {
     }
 
     private PolledStep onPrimary(OperationStep step, String detail, JobAction action) {
-        return job(step, detail, (snapshot, location) -> BackupOperations.primaryNode(snapshot)
-                        .flatMap(node -> JobClient.toResult(node, jobs.run(node, jobId(step), location, action, JOB_TIMEOUT))))
+        return job(
+                        step,
+                        detail,
+                        (snapshot, location) -> BackupOperations.primaryNode(snapshot)
+                                .flatMap(node -> JobClient.toResult(
+                                        node, jobs.run(node, jobId(step), location, action, JOB_TIMEOUT))))
                 .withMaxAttempts(PRIMARY_ATTEMPTS);
     }
 
     private PolledStep job(
             OperationStep step, String detail, BiFunction<ClusterSnapshot, BackupLocation, Optional<StepResult>> call) {
-        Optional<BackupLocation> location = cluster.map(ClusterSnapshot::cluster).flatMap(BackupOperations::location);
-        return PolledStep.of(graph, step, calls, detail, JOB_TIMEOUT, () -> location.isPresent()
-                        ? call.apply(cluster.orElseThrow(), location.get())
-                        : PolledStep.failed("The cluster or its postgresql.backup was removed."))
+        Optional<BackupLocation> location =
+                cluster.map(ClusterSnapshot::cluster).flatMap(BackupOperations::location);
+        return PolledStep.of(
+                        graph,
+                        step,
+                        calls,
+                        detail,
+                        JOB_TIMEOUT,
+                        () -> location.isPresent()
+                                ? call.apply(cluster.orElseThrow(), location.get())
+                                : PolledStep.failed("The cluster or its postgresql.backup was removed."))
                 .withCompensation(Optional.of(BackupOperations.step(CANCEL, Optional.empty()))
                         .filter(_ -> step.state() != StepState.SUCCEEDED));
     }
@@ -122,14 +146,16 @@ final class BackupRules implements OperationRules<StepCall> {
 
     private BackupState storeReport(StateChange change, VerificationReport report, String detail) {
         BackupState state = BackupState.of(change, id);
-        boolean isCurrent = change.cluster(id).flatMap(BackupOperations::location).isPresent()
-                && change.operation(graph.operation().id())
-                        .filter(operation -> !operation.state().isFinal())
-                        .isPresent();
+        boolean isCurrent =
+                change.cluster(id).flatMap(BackupOperations::location).isPresent()
+                        && change.operation(graph.operation().id())
+                                .filter(operation -> !operation.state().isFinal())
+                                .isPresent();
         if (!isCurrent || state.lastVerification().equals(Optional.of(report))) {
             return state;
         }
-        BackupEvent type = report.problems().isEmpty() ? BackupEvent.BACKUP_VERIFIED : BackupEvent.BACKUP_VERIFICATION_FAILED;
+        BackupEvent type =
+                report.problems().isEmpty() ? BackupEvent.BACKUP_VERIFIED : BackupEvent.BACKUP_VERIFICATION_FAILED;
         change.record(JournalEntry.of(type, BackupReconciler.ACTOR, detail)
                 .about(id)
                 .with(BackupOperations.toParameters(report)));

@@ -1,14 +1,13 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.id.Revision;
-import org.jspecify.annotations.Nullable;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.operation.CronSchedules;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.OperationScheduler;
@@ -19,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Derives the schedules of backups and verifications from the cached cluster state. */
 final class BackupSchedules implements Supplier<Map<String, OperationScheduler.Schedule>> {
 
@@ -47,13 +48,23 @@ final class BackupSchedules implements Supplier<Map<String, OperationScheduler.S
             ClusterId id = snapshot.cluster().id();
             snapshot.cluster().settings().backup().map(BackupSettings::schedule).ifPresent(declared -> {
                 for (BackupType type : BackupType.values()) {
-                    declared.expressionFor(type).ifPresent(cron -> schedules.put(
-                            "backups/" + id + "/" + type.name().toLowerCase(Locale.ROOT),
-                            schedule(id, declared, cron, view -> BackupOperations.backUp(view, id, type, Optional.empty()))));
+                    declared.expressionFor(type)
+                            .ifPresent(cron -> schedules.put(
+                                    "backups/" + id + "/" + type.name().toLowerCase(Locale.ROOT),
+                                    schedule(
+                                            id,
+                                            declared,
+                                            cron,
+                                            view -> BackupOperations.backUp(view, id, type, Optional.empty()))));
                 }
-                declared.verification().ifPresent(cron -> schedules.put(
-                        "backups/" + id + "/verification",
-                        schedule(id, declared, cron, view -> BackupOperations.verify(view, id, RecoveryTarget.LATEST))));
+                declared.verification()
+                        .ifPresent(cron -> schedules.put(
+                                "backups/" + id + "/verification",
+                                schedule(
+                                        id,
+                                        declared,
+                                        cron,
+                                        view -> BackupOperations.verify(view, id, RecoveryTarget.LATEST))));
             });
         }
         return Map.copyOf(schedules);

@@ -8,6 +8,7 @@ import dev.holdfast.platform.store.StateView;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * What the store knows about a cluster's backups. The backups themselves are listed from the repository, so that they
  * outlive the store.

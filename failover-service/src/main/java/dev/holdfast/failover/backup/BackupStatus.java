@@ -9,6 +9,7 @@ import dev.holdfast.platform.store.operation.OperationId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * The backups of a cluster and the periods to which it can be restored.
  *

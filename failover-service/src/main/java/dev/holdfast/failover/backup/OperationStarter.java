@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.http.ResponseEntity;
+
 /** Starts an operation for an API request. */
 public final class OperationStarter {
 
@@ -43,12 +44,19 @@ public final class OperationStarter {
         return writes.execute(request, Optional.of(body), change -> {
             OperationDefinition definition = define.apply(change);
             ClusterId cluster = definition.subject().cluster().orElseThrow();
-            request.preconditions().require("cluster " + cluster, change.cluster(cluster).map(Cluster::version));
+            request.preconditions()
+                    .require("cluster " + cluster, change.cluster(cluster).map(Cluster::version));
             OperationView operation = OperationView.of(Operations.start(
-                    change, new OperationId(ids.get()), definition, Optional.empty(), Caller.current().name()));
+                    change,
+                    new OperationId(ids.get()),
+                    definition,
+                    Optional.empty(),
+                    Caller.current().name()));
             return request.dryRun()
                     ? ResponseEntity.ok(presenter.apply(operation))
-                    : ResponseEntity.accepted().location(URI.create(path + operation.id())).body(presenter.apply(operation));
+                    : ResponseEntity.accepted()
+                            .location(URI.create(path + operation.id()))
+                            .body(presenter.apply(operation));
         });
     }
 

@@ -7,26 +7,26 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
-import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PutMapping;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.CacheControl;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Exports and imports control-plane snapshots. */
 @RestController
@@ -57,7 +57,10 @@ class ControlPlaneSnapshotController {
     ResponseEntity<byte[]> exportSnapshot() {
         ControlPlaneSnapshot snapshot = store.read(ControlPlaneSnapshot::of);
         byte[] file = SnapshotCodec.encode(snapshot);
-        log.info("{} exported the control plane's state at revision {}", Caller.current().name(), snapshot.revision());
+        log.info(
+                "{} exported the control plane's state at revision {}",
+                Caller.current().name(),
+                snapshot.revision());
         ContentDisposition attachment = ContentDisposition.attachment()
                 .filename("holdfast-" + snapshot.revision() + ".json.gz")
                 .build();

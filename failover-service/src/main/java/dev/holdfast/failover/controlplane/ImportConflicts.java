@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+
 /** Checks that a snapshot can be added to the state in the store. */
 final class ImportConflicts {
 
@@ -59,7 +60,8 @@ final class ImportConflicts {
     private static Stream<String> endpoints(Cluster cluster) {
         return Stream.concat(
                 cluster.settings().routes().stream()
-                        .map(route -> "route " + route.host() + route.pathPrefix().replaceFirst("/?$", "/")),
+                        .map(route ->
+                                "route " + route.host() + route.pathPrefix().replaceFirst("/?$", "/")),
                 cluster.settings().postgresql().stream()
                         .flatMap(postgresql -> postgresql.listeners().ports().stream())
                         .map(port -> "port " + port));

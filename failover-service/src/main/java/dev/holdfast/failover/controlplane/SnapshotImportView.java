@@ -5,6 +5,7 @@ import dev.holdfast.model.id.Revision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+
 /**
  * The result of importing a control-plane snapshot.
  *

@@ -19,6 +19,7 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
@@ -39,7 +40,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.holdfast.model.topology.Node;
 
 /**
  * Adds a snapshot to the store in one transaction. Nothing that exists is changed or deleted, and whatever could act on
@@ -97,7 +97,8 @@ final class SnapshotImporter {
         change.record(JournalEntry.of(SnapshotEvent.SNAPSHOT_IMPORT_STARTED, operator, "Importing " + source));
         // Revisions order published endpoints and the epochs of webhooks. The lost store has issued an unknown number
         // of them since the export, but fewer than one per millisecond.
-        change.beginImport(new Revision(Math.max(snapshot.revision().value(), change.now().toEpochMilli())));
+        change.beginImport(
+                new Revision(Math.max(snapshot.revision().value(), change.now().toEpochMilli())));
         change.record(JournalEntry.of(SnapshotEvent.SNAPSHOT_IMPORTED, operator, "Imported " + source)
                 .with(Map.of("regions", regions.size(), "clusters", clusters.size(), "nodes", nodes.size())));
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.web.client.RestClientException;
+
 /** Performs the queries of drills. Calls block. */
 public record DrillActions(
         PlanActions plans, ReadinessAssessor assessor, Supplier<Map<String, RegionTrafficApi>> gateways) {

@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
+
 /** Configures the beans that run and schedule drills. */
 @Configuration(proxyBeanMethods = false)
 class DrillConfiguration {

@@ -17,11 +17,11 @@ import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import dev.holdfast.platform.store.operation.Operation;
 
 /** Connects one drill to the operation engine, and stores its report when it ends. */
 public final class DrillHandler implements OperationHandler<PlanCall> {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+
 /** Exports the last finished drill of each plan and mode. The values come from the store, so they survive restarts. */
 public final class DrillMetrics implements Reconciler<String> {
 
@@ -90,7 +91,11 @@ public final class DrillMetrics implements Reconciler<String> {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         for (DrillReport report : reports) {
             rows.add(MultiGauge.Row.of(
-                    Tags.of("plan", report.plan().value(), "mode", report.mode().name().toLowerCase(Locale.ROOT)),
+                    Tags.of(
+                            "plan",
+                            report.plan().value(),
+                            "mode",
+                            report.mode().name().toLowerCase(Locale.ROOT)),
                     value.apply(report)));
         }
         gauge.register(rows, true);

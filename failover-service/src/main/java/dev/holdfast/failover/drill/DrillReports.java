@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** Stores and reads drill reports. A running drill has no stored report, so its report is built from its operation. */
 public final class DrillReports {
 
@@ -31,7 +32,8 @@ public final class DrillReports {
 
     static void store(StateChange change, DrillReport report) {
         String message = "The %s drill of DR plan %s is %s. RTO: %s. RPO: %s."
-                .formatted(report.mode(), report.plan(), report.state(), describe(report.rto()), describe(report.rpo()));
+                .formatted(
+                        report.mode(), report.plan(), report.state(), describe(report.rto()), describe(report.rpo()));
         change.record(JournalEntry.of(DrEvent.DRILL_REPORTED, "failover-service", message)
                 .with(Map.of(
                         "plan", report.plan().value(),

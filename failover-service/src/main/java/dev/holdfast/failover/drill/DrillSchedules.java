@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 /** Supplies the drill schedules of all plans to an {@link OperationScheduler}. */
 public record DrillSchedules(PlanCache plans) implements Supplier<Map<String, OperationScheduler.Schedule>> {
 

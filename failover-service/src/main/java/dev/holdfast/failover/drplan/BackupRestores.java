@@ -12,6 +12,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;
+
 /** Plans restore steps with the operations of the backup and restore features. */
 final class BackupRestores implements Restores {
 

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
+
 /** Runs the calls of one operation asynchronously, and keeps their results in memory. Thread-safe. */
 public final class CallRunner {
 

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
+
 /** Configures the beans that execute and assess DR plans. */
 @Configuration(proxyBeanMethods = false)
 class DrPlanConfiguration {

@@ -10,8 +10,8 @@ import dev.holdfast.platform.operation.OperationHandler;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
 import dev.holdfast.platform.store.StateView;
-import java.time.Instant;
 import dev.holdfast.platform.store.operation.Operation;
+import java.time.Instant;
 
 /** Connects one real execution of a plan to the operation engine. */
 public final class ExecutionHandler implements OperationHandler<PlanCall> {

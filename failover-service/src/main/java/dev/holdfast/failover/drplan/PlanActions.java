@@ -11,9 +11,9 @@ import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.maintenance.PrimaryRequests;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.operation.Operation;
 import java.util.Map;
 import java.util.Optional;
-import dev.holdfast.platform.store.operation.Operation;
 
 /** Performs the actions of plans. Calls block. */
 public record PlanActions(

@@ -6,6 +6,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /** The stored plans, read again only when the store has changed. Thread-safe. */
 public final class PlanCache {
 

@@ -7,6 +7,9 @@ import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.failover.drplan.decision.ReadinessRules;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
+import dev.holdfast.failover.drplan.model.DrPlanReadiness.Check;
+import dev.holdfast.failover.drplan.model.DrPlanReadiness.CheckType;
+import dev.holdfast.failover.drplan.model.DrPlanReadiness.Status;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.id.ClusterId;
@@ -21,9 +24,6 @@ import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
-import dev.holdfast.failover.drplan.model.DrPlanReadiness.Check;
-import dev.holdfast.failover.drplan.model.DrPlanReadiness.CheckType;
-import dev.holdfast.failover.drplan.model.DrPlanReadiness.Status;
 
 /** Collects the evidence for {@link ReadinessRules}. Calls agents and region-service, so never use it in a transaction. */
 public record ReadinessAssessor(

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+
 /** Assesses each plan periodically, exports the result, and journals every change of a check's status. */
 public final class ReadinessReconciler implements Reconciler<ReadinessReconciler.Key> {
 
@@ -109,7 +110,11 @@ public final class ReadinessReconciler implements Reconciler<ReadinessReconciler
         statuses.forEach((assessed, current) -> {
             for (DrPlanReadiness.Status status : DrPlanReadiness.Status.values()) {
                 rows.add(MultiGauge.Row.of(
-                        Tags.of("plan", assessed.plan().value(), "status", status.name().toLowerCase(Locale.ROOT)),
+                        Tags.of(
+                                "plan",
+                                assessed.plan().value(),
+                                "status",
+                                status.name().toLowerCase(Locale.ROOT)),
                         status == current ? 1 : 0));
             }
         });

@@ -7,6 +7,7 @@ import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.access.OnBehalfOf;
 import dev.holdfast.client.CallHeaders;
 import dev.holdfast.client.ServiceReplicas;
+import dev.holdfast.failover.drplan.RegionServiceApi.EvacuationStatus;
 import dev.holdfast.failover.drplan.decision.CallResult;
 import dev.holdfast.failover.drplan.decision.ControlSetting;
 import dev.holdfast.failover.drplan.decision.RegionStatus;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
-import dev.holdfast.failover.drplan.RegionServiceApi.EvacuationStatus;
 
 /**
  * The changes that one step makes through region-service. Each write has an {@code Idempotency-Key} that depends only

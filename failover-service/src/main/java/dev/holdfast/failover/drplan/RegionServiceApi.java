@@ -1,7 +1,6 @@
 package dev.holdfast.failover.drplan;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import org.springframework.web.service.annotation.HttpExchange;
 import dev.holdfast.api.ApplicationScale;
 import dev.holdfast.api.RoutingControlRequest;
 import dev.holdfast.failover.drplan.decision.RegionStatus;
@@ -13,8 +12,9 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
-import org.springframework.web.service.annotation.PutExchange;
+import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
+import org.springframework.web.service.annotation.PutExchange;
 
 /** The requests to region-service that plans and drills send. */
 @HttpExchange("/api/v1")

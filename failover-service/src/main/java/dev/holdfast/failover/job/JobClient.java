@@ -1,6 +1,5 @@
 package dev.holdfast.failover.job;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
@@ -14,9 +13,11 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
-import dev.holdfast.platform.store.operation.Operation;
+
 /** Calls the backup API of agents. Every method blocks, and throws {@code RestClientException} on failure. */
 public final class JobClient {
 
@@ -55,7 +56,8 @@ public final class JobClient {
 
     /** Returns the ID of the job for the current attempt of a step. Every replica derives the same one. */
     public static UUID jobId(OperationId operation, OperationStep step) {
-        return OperationId.derivedFrom(operation + "/" + step.id() + "/" + step.attempts()).value();
+        return OperationId.derivedFrom(operation + "/" + step.id() + "/" + step.attempts())
+                .value();
     }
 
     public BackupAgentApi agentOf(Node node) {

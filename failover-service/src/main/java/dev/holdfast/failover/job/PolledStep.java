@@ -9,6 +9,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 /**
  * A step that repeats a call until it has a result. It is skipped as soon as the operation stops, unless it is needed.
  *
@@ -75,14 +76,18 @@ public record PolledStep(
                         .filter(failure -> failure.duration().compareTo(unreachableLimit) >= 0)
                         .flatMap(failure -> failed("The agent is unreachable: " + failure.message())))
                 .map(this::skipIfOptional)
-                .or(() -> Optional.of(new StepResult(StepState.SKIPPED, "Interrupted because the operation is stopping."))
+                .or(() -> Optional.of(
+                                new StepResult(StepState.SKIPPED, "Interrupted because the operation is stopping."))
                         .filter(_ -> graph.isStopping() && !needed && !step.compensation()));
     }
 
     @Override
     public StepResult onTimeout() {
-        String cause = calls.failure(key()).map(failure -> " Last error: " + failure.message()).orElse("");
-        return skipIfOptional(new StepResult(StepState.FAILED, "Timed out after " + timeout.toSeconds() + "s." + cause));
+        String cause = calls.failure(key())
+                .map(failure -> " Last error: " + failure.message())
+                .orElse("");
+        return skipIfOptional(
+                new StepResult(StepState.FAILED, "Timed out after " + timeout.toSeconds() + "s." + cause));
     }
 
     @Override
@@ -101,7 +106,9 @@ public record PolledStep(
     }
 
     private StepResult skipIfOptional(StepResult result) {
-        return optional && result.state() == StepState.FAILED ? new StepResult(StepState.SKIPPED, result.detail()) : result;
+        return optional && result.state() == StepState.FAILED
+                ? new StepResult(StepState.SKIPPED, result.detail())
+                : result;
     }
 
     private String key() {

@@ -3,6 +3,7 @@ package dev.holdfast.failover.job;
 import dev.holdfast.platform.operation.StepResult;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 /**
  * An idempotent call that a running step repeats until it has a result.
  *

@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.client.RestClientException;
+
 /** Runs the calls of one operation in the background, and keeps their results in memory. Thread-safe. */
 public final class StepCalls implements OperationHandler<StepCall> {
 

@@ -1,9 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.model.replication.FencingToken;
-import dev.holdfast.model.replication.PrimaryRecord;
-import java.util.Objects;
-import dev.holdfast.model.id.Revision;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.model.AgentReport;
@@ -16,11 +12,14 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
@@ -33,6 +32,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -161,7 +161,8 @@ public record PrimaryDecisionInput(
 
     /** Returns the record of the cluster after its data was restored on a node that has a report. */
     public PrimaryRecord restoredRecord(NodeId primary, FencingToken token) {
-        return BootstrapDecision.restoredRecord(now, policy(), members(), Objects.requireNonNull(reports.get(primary)), token);
+        return BootstrapDecision.restoredRecord(
+                now, policy(), members(), Objects.requireNonNull(reports.get(primary)), token);
     }
 
     /**

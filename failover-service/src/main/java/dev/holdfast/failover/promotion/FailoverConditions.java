@@ -327,9 +327,9 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * current primary.
      */
     Optional<Rejection> staleRecordRejection() {
-        Optional<Rejection> known =
-                record().blocked().filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD
- || rejection.code() == Rejection.Code.RESTORE_IN_PROGRESS);
+        Optional<Rejection> known = record().blocked()
+                .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD
+                        || rejection.code() == Rejection.Code.RESTORE_IN_PROGRESS);
         return known.or(() -> snapshot.reports().values().stream()
                 .filter(report -> isPrimaryOrSyncStandby(report.node()))
                 .filter(report -> report.acceptedToken().compareTo(record().fencingToken()) > 0)

@@ -253,7 +253,9 @@ record ParameterRollout(FailoverConditions conditions) {
     private Map<String, String> withArchivingStopped(NodeId node, Map<String, String> target) {
         if (!target.getOrDefault(ARCHIVE_MODE, "off").equals("off")
                 || target.containsKey(ARCHIVE_COMMAND)
-                || rollout().filter(known -> known.names().containsAll(Set.of(ARCHIVE_MODE, ARCHIVE_COMMAND))).isEmpty()) {
+                || rollout()
+                        .filter(known -> known.names().containsAll(Set.of(ARCHIVE_MODE, ARCHIVE_COMMAND)))
+                        .isEmpty()) {
             return target;
         }
         Map<String, String> interim = new HashMap<>(target);
@@ -261,7 +263,8 @@ record ParameterRollout(FailoverConditions conditions) {
         boolean stopped = reportedParameters(node)
                 .filter(reported -> !reported.pendingRestart().contains(ARCHIVE_MODE))
                 .map(NodeParameters::digest)
-                .filter(digest -> digest.equals(ServerParameters.digest(interim)) || digest.equals(ServerParameters.digest(target)))
+                .filter(digest -> digest.equals(ServerParameters.digest(interim))
+                        || digest.equals(ServerParameters.digest(target)))
                 .isPresent();
         return stopped ? target : interim;
     }

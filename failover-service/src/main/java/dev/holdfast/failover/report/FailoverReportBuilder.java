@@ -1,7 +1,7 @@
 package dev.holdfast.failover.report;
 
-import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.consistency.ConsistencyFindings;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.report.FailoverReport.Phase;
 import dev.holdfast.failover.report.FailoverReport.State;
 import dev.holdfast.failover.report.FailoverReport.Verification;
@@ -243,8 +243,9 @@ final class FailoverReportBuilder {
                 .flatMap(event -> stringDetail(event, "dataLossSummary").stream())
                 .distinct()
                 .toList();
-        List<String> losses =
-                summaries.stream().filter(loss -> !loss.equals(FailoverEvent.NO_DATA_LOSS)).toList();
+        List<String> losses = summaries.stream()
+                .filter(loss -> !loss.equals(FailoverEvent.NO_DATA_LOSS))
+                .toList();
         return losses.isEmpty() ? summaries.stream().findFirst() : Optional.of(String.join("; ", losses));
     }
 

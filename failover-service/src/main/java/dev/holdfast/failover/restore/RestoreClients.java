@@ -4,5 +4,6 @@ import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.platform.store.ClusterStateStore;
+
 /** The store and the agent clients that restores use. */
 record RestoreClients(ClusterStateStore store, AgentClientFactory agents, ClusterAgentClient survey, JobClient jobs) {}

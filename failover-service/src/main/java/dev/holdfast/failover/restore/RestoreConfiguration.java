@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+
 /** Configures the operation type of restores. */
 @Configuration(proxyBeanMethods = false)
 class RestoreConfiguration {
@@ -25,6 +26,7 @@ class RestoreConfiguration {
         RestoreClients clients = new RestoreClients(store, agents, survey, jobs);
         return new OperationTypes(Map.of(
                 BackupOperations.RESTORE,
-                _ -> new StepCalls(operationCalls, (view, graph, calls) -> new RestoreRules(clients, view, graph, calls))));
+                _ -> new StepCalls(
+                        operationCalls, (view, graph, calls) -> new RestoreRules(clients, view, graph, calls))));
     }
 }

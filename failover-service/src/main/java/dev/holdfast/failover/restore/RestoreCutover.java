@@ -1,9 +1,8 @@
 package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.agent.AgentApi;
-import java.util.function.Function;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
@@ -23,6 +22,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -38,9 +38,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.web.client.RestClientException;
-import dev.holdfast.api.agent.AgentReport;
+
 /**
  * Replaces a cluster's data with a recovered database. While it does, the primary record is blocked in an epoch of its
  * own, so the failover controller sends no commands, and agents reject those that it sent earlier. Each method blocks,
@@ -66,7 +67,8 @@ final class RestoreCutover {
     private final RestoreParameters parameters;
 
     /** The snapshot is from a decision in which the calling step was running. */
-    RestoreCutover(RestoreClients clients, OperationId operation, ClusterSnapshot cluster, RestoreParameters parameters) {
+    RestoreCutover(
+            RestoreClients clients, OperationId operation, ClusterSnapshot cluster, RestoreParameters parameters) {
         this.store = clients.store();
         this.agents = clients.agents();
         this.survey = clients.survey();
@@ -91,8 +93,9 @@ final class RestoreCutover {
                 .toList();
         return withData.isEmpty()
                 ? PolledStep.succeeded("No node has data that must be kept.")
-                : PolledStep.failed("The nodes " + withData + " already have a database. Move their data directories away,"
-                        + " or set node and confirm if it is only one.");
+                : PolledStep.failed(
+                        "The nodes " + withData + " already have a database. Move their data directories away,"
+                                + " or set node and confirm if it is only one.");
     }
 
     /** Blocks the primary record in a new epoch, once every agent responds and no failover is changing roles. */
@@ -107,18 +110,24 @@ final class RestoreCutover {
                 return Optional.empty();
             }
             if (record.blocked().map(Rejection::code).equals(Optional.of(Rejection.Code.STALE_RECORD))
-                    || reports.stream().anyMatch(report -> report.acceptedToken().compareTo(record.fencingToken()) > 0)) {
+                    || reports.stream()
+                            .anyMatch(report -> report.acceptedToken().compareTo(record.fencingToken()) > 0)) {
                 return PolledStep.failed("The stored primary record is stale; resolve STALE_RECORD first.");
             }
             if (record.primaryState().highestTimeline() > parameters.reservedTimeline()) {
-                return PolledStep.failed("A failover happened during the restore and may have used the timeline ID of the"
-                        + " restored data; start the restore again.");
+                return PolledStep.failed(
+                        "A failover happened during the restore and may have used the timeline ID of the"
+                                + " restored data; start the restore again.");
             }
             // The fence uses the step before this one, so that a delayed fence cannot stop the restored server.
             PrimaryRecord suspended = record.withFencingToken(nextEpoch(record, 2))
                     .transitionTo(FailoverPhase.BLOCKED, change.now(), Optional.of(rejection()));
-            write(change, stored.with(suspended), Event.RESTORE_CUTOVER_STARTED, "Stopping all servers to restore the cluster to "
-                    + parameters.target().describe());
+            write(
+                    change,
+                    stored.with(suspended),
+                    Event.RESTORE_CUTOVER_STARTED,
+                    "Stopping all servers to restore the cluster to "
+                            + parameters.target().describe());
             return PolledStep.succeeded("Suspended automatic failover.");
         });
     }
@@ -152,9 +161,11 @@ final class RestoreCutover {
                     .map(token -> sendRestore(node, job, token))
                     .orElseGet(() -> PolledStep.failed("The cluster was declared again during the restore."));
         }
-        FencingToken token = BootstrapDecision.highestToken(decisionReports(reports()).values());
+        FencingToken token =
+                BootstrapDecision.highestToken(decisionReports(reports()).values());
         // Read after the reports: with the token of a bootstrapped cluster, the command would reset the node's role.
-        Optional<ClusterPrimary> bootstrapped = store.read(view -> view.primary(cluster.cluster().id()));
+        Optional<ClusterPrimary> bootstrapped =
+                store.read(view -> view.primary(cluster.cluster().id()));
         return bootstrapped.isPresent() ? requireRestored(bootstrapped) : sendRestore(node, job, token);
     }
 
@@ -167,11 +178,15 @@ final class RestoreCutover {
     }
 
     private Optional<StepResult> sendRestore(Node node, UUID job, FencingToken token) {
-        Map<String, String> serverParameters = cluster.cluster().settings().postgresql().orElseThrow().effectiveParameters();
+        Map<String, String> serverParameters =
+                cluster.cluster().settings().postgresql().orElseThrow().effectiveParameters();
         CommandResponse response = send(node, token, new CommandAction.Restore(job, serverParameters));
         return switch (response.outcome()) {
-            case DONE -> PolledStep.succeeded("Started the restored database on " + node.id()
-                    + response.retainedDirectory().map(path -> "; its old data is in " + path).orElse("") + ".");
+            case DONE ->
+                PolledStep.succeeded("Started the restored database on " + node.id()
+                        + response.retainedDirectory()
+                                .map(path -> "; its old data is in " + path)
+                                .orElse("") + ".");
             case FAILED -> PolledStep.failed("On " + node.id() + ": " + response.detail());
             case IN_PROGRESS, SUPERSEDED -> Optional.empty();
         };
@@ -192,7 +207,8 @@ final class RestoreCutover {
             ClusterSnapshot current = change.clusterSnapshot(stored.cluster()).orElseThrow();
             boolean mayAdopt = stored.record().blocked().equals(Optional.of(rejection()))
                     && reports.values().stream().allMatch(report -> report.isPrimary())
-                    && (BackupOperations.isHealthy(current, node) || change.now().isAfter(startedAt.plus(VERDICT_TIMEOUT)));
+                    && (BackupOperations.isHealthy(current, node)
+                            || change.now().isAfter(startedAt.plus(VERDICT_TIMEOUT)));
             if (!mayAdopt) {
                 return Optional.empty();
             }
@@ -200,7 +216,9 @@ final class RestoreCutover {
                     .restoredRecord(node.id(), nextEpoch(stored.record(), 1));
             write(
                     change,
-                    stored.with(record).withScheduled(Optional.empty()).withHooks(stored.hooks().withoutActiveFailover()),
+                    stored.with(record)
+                            .withScheduled(Optional.empty())
+                            .withHooks(stored.hooks().withoutActiveFailover()),
                     Event.CLUSTER_RESTORED,
                     "Restored the cluster to " + parameters.target().describe() + " with primary " + node.id()
                             + " on timeline " + record.primaryState().timeline());
@@ -215,16 +233,24 @@ final class RestoreCutover {
             if (record.blocked().equals(Optional.of(rejection()))) {
                 PrimaryRecord resumed = record.withFencingToken(nextEpoch(record, 1))
                         .transitionTo(FailoverPhase.SUSPECTED, change.now(), Optional.empty());
-                write(change, stored.with(resumed), Event.RESTORE_CUTOVER_CANCELED, "Starting the servers again with their old data");
+                write(
+                        change,
+                        stored.with(resumed),
+                        Event.RESTORE_CUTOVER_CANCELED,
+                        "Starting the servers again with their old data");
             }
             return PolledStep.succeeded("Automatic failover is active.");
         });
     }
 
     /** A replica that was paused must not change the record after its step has ended. */
-    private Optional<StepResult> changeRecord(String step, BiFunction<StateChange, ClusterPrimary, Optional<StepResult>> work) {
+    private Optional<StepResult> changeRecord(
+            String step, BiFunction<StateChange, ClusterPrimary, Optional<StepResult>> work) {
         return store.change(change -> {
-            boolean isRunning = change.operation(operation).filter(current -> !current.state().isFinal()).stream()
+            boolean isRunning = change
+                    .operation(operation)
+                    .filter(current -> !current.state().isFinal())
+                    .stream()
                     .flatMap(current -> current.steps().stream())
                     .anyMatch(current -> current.id().equals(step) && current.state() == StepState.RUNNING);
             Optional<ClusterPrimary> stored = change.primary(cluster.cluster().id());
@@ -244,7 +270,8 @@ final class RestoreCutover {
     }
 
     private Rejection rejection() {
-        return new Rejection(Rejection.Code.RESTORE_IN_PROGRESS, "restore " + operation + " is replacing the cluster's data");
+        return new Rejection(
+                Rejection.Code.RESTORE_IN_PROGRESS, "restore " + operation + " is replacing the cluster's data");
     }
 
     private Optional<FencingToken> cutoverToken() {
@@ -255,11 +282,13 @@ final class RestoreCutover {
     }
 
     private static FencingToken nextEpoch(PrimaryRecord record, int steps) {
-        return new FencingToken(record.fencingToken().epoch() + 1, record.fencingToken().step() + steps);
+        return new FencingToken(
+                record.fencingToken().epoch() + 1, record.fencingToken().step() + steps);
     }
 
     private CommandResponse send(Node node, FencingToken token, CommandAction action) {
-        return call(node, agent -> agent.execute(new AgentCommand(cluster.cluster().id(), node.id(), token, action)));
+        return call(
+                node, agent -> agent.execute(new AgentCommand(cluster.cluster().id(), node.id(), token, action)));
     }
 
     /** Throws unless every agent responds, because a server that cannot be stopped could keep accepting writes. */
@@ -280,11 +309,13 @@ final class RestoreCutover {
         try {
             return request.apply(agents.clientFor(node.failover().agent().orElseThrow()));
         } catch (RestClientException e) {
-            throw new RestClientException(node.id() + " must respond or be removed from the cluster (" + CallFailures.describe(e) + ")");
+            throw new RestClientException(
+                    node.id() + " must respond or be removed from the cluster (" + CallFailures.describe(e) + ")");
         }
     }
 
-    private Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> decisionReports(Map<NodeId, AgentReport> reports) {
+    private Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> decisionReports(
+            Map<NodeId, AgentReport> reports) {
         return survey.toDecisionReports(new ClusterAgentClient.StatusResponses(reports, Map.of(), 0));
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -14,6 +13,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationDefinition;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * Defines restores. The data is recovered next to the node's data directory while the cluster keeps serving, and
  * replaces it only after recovery has reached the target. See ADR 45.
@@ -64,7 +65,9 @@ public final class RestoreOperations {
                     "must be \"" + id + "\", because the restore replaces all data of this cluster and discards every"
                             + " change after the target");
         }
-        if (record.isEmpty() && cluster.cluster().settings().postgresql().orElseThrow().bootstrap() != PostgresSettings.Bootstrap.RESTORE) {
+        if (record.isEmpty()
+                && cluster.cluster().settings().postgresql().orElseThrow().bootstrap()
+                        != PostgresSettings.Bootstrap.RESTORE) {
             throw new ProblemException(
                     ProblemCode.NO_PRIMARY,
                     "Cluster " + id + " has no primary yet. To restore it as a new cluster, declare it with"
@@ -84,9 +87,11 @@ public final class RestoreOperations {
                 : List.of(ARCHIVE_WAL, RECOVER, CHECK_NODES, INSTALL, AWAIT_STANDBYS);
         List<OperationStep> steps = new ArrayList<>();
         for (String kind : kinds) {
-            steps.add(steps.isEmpty()
-                    ? BackupOperations.step(kind, Optional.empty())
-                    : BackupOperations.step(kind, Optional.empty(), steps.getLast().id()));
+            steps.add(
+                    steps.isEmpty()
+                            ? BackupOperations.step(kind, Optional.empty())
+                            : BackupOperations.step(
+                                    kind, Optional.empty(), steps.getLast().id()));
         }
         return new OperationDefinition(
                 BackupOperations.RESTORE,
@@ -100,7 +105,9 @@ public final class RestoreOperations {
     static BackupLocation sourceLocation(StateView view, ClusterSnapshot cluster, ClusterId source) {
         return view.cluster(source)
                 .flatMap(BackupOperations::location)
-                .orElseGet(() -> new BackupLocation(source, BackupOperations.requireLocation(cluster.cluster()).settings()));
+                .orElseGet(() -> new BackupLocation(
+                        source,
+                        BackupOperations.requireLocation(cluster.cluster()).settings()));
     }
 
     /** A standby is preferred, because recovery then takes no disk bandwidth or space from the primary. */
@@ -114,6 +121,7 @@ public final class RestoreOperations {
                 .orElseThrow(() -> ProblemException.ofField(
                         ProblemCode.VALIDATION_FAILED,
                         "node",
-                        "must be an enabled node of cluster " + cluster.cluster().id() + " without the nofailover tag"));
+                        "must be an enabled node of cluster "
+                                + cluster.cluster().id() + " without the nofailover tag"));
     }
 }

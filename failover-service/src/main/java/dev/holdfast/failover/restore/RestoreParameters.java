@@ -3,6 +3,7 @@ package dev.holdfast.failover.restore;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+
 /**
  * The stored parameters of a restore.
  *

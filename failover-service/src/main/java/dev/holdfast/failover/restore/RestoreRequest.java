@@ -1,12 +1,14 @@
 package dev.holdfast.failover.restore;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.Optional;
-import static java.util.Objects.requireNonNullElse;
+
 /**
  * A request to restore a cluster.
  *

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.failover.backup.BackupOperations;
@@ -9,6 +8,7 @@ import dev.holdfast.failover.job.PolledStep;
 import dev.holdfast.failover.job.StepCall;
 import dev.holdfast.failover.job.StepCalls;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationRules;
@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** The steps of a restore. Until {@code install} starts, a failure or cancellation leaves the old data in service. */
 final class RestoreRules implements OperationRules<StepCall> {
 
@@ -56,7 +57,8 @@ final class RestoreRules implements OperationRules<StepCall> {
         this.calls = calls;
         this.parameters = BackupOperations.parameters(graph, RestoreParameters.class);
         ClusterId id = graph.operation().subject().cluster().orElseThrow();
-        this.cluster = view.clusterSnapshot(id).filter(found -> found.cluster().settings().postgresql().isPresent());
+        this.cluster = view.clusterSnapshot(id)
+                .filter(found -> found.cluster().settings().postgresql().isPresent());
         this.source = id.equals(parameters.source()) ? cluster : view.clusterSnapshot(parameters.source());
     }
 
@@ -66,46 +68,90 @@ final class RestoreRules implements OperationRules<StepCall> {
             case RestoreOperations.ARCHIVE_WAL -> archiveWal(step, source);
             case RestoreOperations.ARCHIVE_LAST_WAL -> archiveWal(step, cluster);
             case RestoreOperations.RECOVER ->
-                onNode(step, "Restoring next to the data directory of " + parameters.node() + ".", LONG_TIMEOUT, this::recover)
+                onNode(
+                                step,
+                                "Restoring next to the data directory of " + parameters.node() + ".",
+                                LONG_TIMEOUT,
+                                this::recover)
                         .withCompensation(undo(DISCARD));
             case RestoreOperations.CHECK_NODES ->
-                onNode(step, "Checking that the nodes are empty.", SHORT_TIMEOUT, _ -> cutover().checkNodes());
+                onNode(
+                        step,
+                        "Checking that the nodes are empty.",
+                        SHORT_TIMEOUT,
+                        _ -> cutover().checkNodes());
             case RestoreOperations.SUSPEND ->
-                onNode(step, "Suspending automatic failover.", CUTOVER_TIMEOUT, _ -> cutover().suspend())
+                onNode(
+                                step,
+                                "Suspending automatic failover.",
+                                CUTOVER_TIMEOUT,
+                                _ -> cutover().suspend())
                         .withCompensation(undo(RESUME).filter(_ -> parameters.resumable() && !hasInstallStarted()));
             case RestoreOperations.FENCE ->
-                onNode(step, "Stopping all servers.", SHORT_TIMEOUT, _ -> cutover().fence())
+                onNode(
+                                step,
+                                "Stopping all servers.",
+                                SHORT_TIMEOUT,
+                                _ -> cutover().fence())
                         .withUnreachableLimit(FENCE_UNREACHABLE_LIMIT);
             case RestoreOperations.INSTALL ->
-                onNode(step, "Replacing the data directory.", CUTOVER_TIMEOUT, node -> cutover().install(node, recoveryJob()))
+                onNode(
+                                step,
+                                "Replacing the data directory.",
+                                CUTOVER_TIMEOUT,
+                                node -> cutover().install(node, recoveryJob()))
                         .withMaxAttempts(INSTALL_ATTEMPTS)
                         .withNeeded(hasInstallStarted());
             case RestoreOperations.ADOPT ->
-                onNode(step, "Waiting for the restored primary to be healthy.", CUTOVER_TIMEOUT, node -> cutover()
-                                .adopt(node, recoveryJob(), step.startedAt().orElseThrow()))
+                onNode(
+                                step,
+                                "Waiting for the restored primary to be healthy.",
+                                CUTOVER_TIMEOUT,
+                                node -> cutover()
+                                        .adopt(
+                                                node,
+                                                recoveryJob(),
+                                                step.startedAt().orElseThrow()))
                         .withMaxAttempts(INSTALL_ATTEMPTS)
                         .withNeeded(hasSucceeded(RestoreOperations.INSTALL));
             case RestoreOperations.AWAIT_STANDBYS ->
-                onNode(step, "Cloning the standbys. Commits wait for the synchronous ones.", LONG_TIMEOUT, _ -> awaitStandbys())
+                onNode(
+                                step,
+                                "Cloning the standbys. Commits wait for the synchronous ones.",
+                                LONG_TIMEOUT,
+                                _ -> awaitStandbys())
                         .withOptional(true);
             case DISCARD ->
-                onNode(step, "Deleting the restored data.", CUTOVER_TIMEOUT, node -> clients.jobs().cancel(List.of(node), recoveryJob()))
+                onNode(
+                                step,
+                                "Deleting the restored data.",
+                                CUTOVER_TIMEOUT,
+                                node -> clients.jobs().cancel(List.of(node), recoveryJob()))
                         .withOptional(true);
             case RESUME ->
-                PolledStep.of(graph, step, calls, "Resuming automatic failover.", LONG_TIMEOUT, () -> cluster.isPresent()
-                        ? cutover().resume(RESUME)
-                        : PolledStep.succeeded("The cluster was deleted."));
+                PolledStep.of(
+                        graph,
+                        step,
+                        calls,
+                        "Resuming automatic failover.",
+                        LONG_TIMEOUT,
+                        () -> cluster.isPresent()
+                                ? cutover().resume(RESUME)
+                                : PolledStep.succeeded("The cluster was deleted."));
             default -> throw new IllegalArgumentException("Unknown step " + step.kind());
         };
     }
 
     @Override
     public String describeSuccess() {
-        String summary = Stream.of(RestoreOperations.RECOVER, RestoreOperations.INSTALL, RestoreOperations.AWAIT_STANDBYS)
+        String summary = Stream.of(
+                        RestoreOperations.RECOVER, RestoreOperations.INSTALL, RestoreOperations.AWAIT_STANDBYS)
                 .map(id -> graph.step(id).orElseThrow().detail())
                 .collect(Collectors.joining(" "));
         OperationStep archiving = graph.step(RestoreOperations.ARCHIVE_WAL).orElseThrow();
-        return parameters.target().replaysAllWal() && archiving.attempts() > 0 && archiving.state() != StepState.SUCCEEDED
+        return parameters.target().replaysAllWal()
+                        && archiving.attempts() > 0
+                        && archiving.state() != StepState.SUCCEEDED
                 ? summary + " Commits that the source had not archived are missing. " + archiving.detail()
                 : summary;
     }
@@ -126,10 +172,23 @@ final class RestoreRules implements OperationRules<StepCall> {
         Optional<BackupLocation> location = owner.map(ClusterSnapshot::cluster).flatMap(BackupOperations::location);
         Optional<Node> primary = owner.flatMap(BackupOperations::primaryNode).filter(_ -> location.isPresent());
         String skipReason = "No primary is archiving WAL.";
-        return PolledStep.of(graph, step, calls, "Archiving the current WAL segment.", SHORT_TIMEOUT, () -> primary.isEmpty()
-                        ? PolledStep.failed(skipReason)
-                        : JobClient.toResult(primary.get(), clients.jobs().run(
-                                primary.get(), jobId(step), location.orElseThrow(), new JobAction.ArchiveWal(), SHORT_TIMEOUT)))
+        return PolledStep.of(
+                        graph,
+                        step,
+                        calls,
+                        "Archiving the current WAL segment.",
+                        SHORT_TIMEOUT,
+                        () -> primary.isEmpty()
+                                ? PolledStep.failed(skipReason)
+                                : JobClient.toResult(
+                                        primary.get(),
+                                        clients.jobs()
+                                                .run(
+                                                        primary.get(),
+                                                        jobId(step),
+                                                        location.orElseThrow(),
+                                                        new JobAction.ArchiveWal(),
+                                                        SHORT_TIMEOUT)))
                 .withOptional(true)
                 .withUnreachableLimit(SOURCE_UNREACHABLE_LIMIT)
                 .withSkipReason(Optional.of(skipReason).filter(_ -> primary.isEmpty()));
@@ -160,14 +219,21 @@ final class RestoreRules implements OperationRules<StepCall> {
                 .flatMap(state -> PolledStep.succeeded("The cluster accepts writes."));
     }
 
-    private PolledStep onNode(OperationStep step, String detail, Duration timeout, Function<Node, Optional<StepResult>> call) {
+    private PolledStep onNode(
+            OperationStep step, String detail, Duration timeout, Function<Node, Optional<StepResult>> call) {
         Optional<Node> node = cluster.stream()
                 .flatMap(snapshot -> snapshot.nodes().stream())
                 .filter(member -> member.id().equals(parameters.node()))
                 .findFirst();
-        return PolledStep.of(graph, step, calls, detail, timeout, () -> node.isPresent()
-                ? call.apply(node.get())
-                : PolledStep.failed("Node " + parameters.node() + " was removed during the restore."));
+        return PolledStep.of(
+                graph,
+                step,
+                calls,
+                detail,
+                timeout,
+                () -> node.isPresent()
+                        ? call.apply(node.get())
+                        : PolledStep.failed("Node " + parameters.node() + " was removed during the restore."));
     }
 
     private RestoreCutover cutover() {

@@ -6,6 +6,7 @@ import dev.holdfast.failover.maintenance.api.OperationView;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.RecoveryPlan;
 import java.util.Optional;
+
 /**
  * A restore.
  *
@@ -21,7 +22,12 @@ record RestoreView(OperationView operation, Optional<RestorePlan> plan, Optional
      * @param walBytes the uncompressed size of the segments
      */
     record RestorePlan(
-            String repository, Backup backup, int timeline, String firstWalSegment, String lastWalSegment, long walBytes) {
+            String repository,
+            Backup backup,
+            int timeline,
+            String firstWalSegment,
+            String lastWalSegment,
+            long walBytes) {
 
         static RestorePlan of(BackupLocation location, RecoveryPlan plan) {
             return new RestorePlan(

@@ -1,17 +1,12 @@
 package dev.holdfast.failover.restore;
 
-import dev.holdfast.failover.agent.ClusterAgentClient;
-import dev.holdfast.failover.agent.NodeAddresses;
-import dev.holdfast.model.id.NodeId;
-import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.backup.OperationStarter;
 import dev.holdfast.failover.job.JobClient;
@@ -20,20 +15,27 @@ import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.UnrecoverableTargetException;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.web.WriteRequest;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -44,8 +46,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.tags.Tag;
+
 /** Starts and lists restores. */
 @RestController
 @RequestMapping(path = RestoresController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
@@ -64,7 +65,8 @@ class RestoresController {
     private final JobClient jobs;
     private final OperationStarter operations;
 
-    RestoresController(ClusterStateStore store, ClusterAgentClient survey, JobClient jobs, OperationStarter operations) {
+    RestoresController(
+            ClusterStateStore store, ClusterAgentClient survey, JobClient jobs, OperationStarter operations) {
         this.store = store;
         this.survey = survey;
         this.jobs = jobs;
@@ -79,12 +81,14 @@ class RestoresController {
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = RestoreView.class)))
     @ApiResponse(
             responseCode = "409",
-            description = "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured,"
-                    + " cluster-not-ready, no-primary or operation-in-progress",
+            description =
+                    "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured,"
+                            + " cluster-not-ready, no-primary or operation-in-progress",
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> restore(@Valid @RequestBody RestoreRequest body, WriteRequest write) {
         RestoreRequest request = write.dryRun()
-                ? new RestoreRequest(body.cluster(), body.source(), body.target(), body.node(), Optional.of(body.cluster()))
+                ? new RestoreRequest(
+                        body.cluster(), body.source(), body.target(), body.node(), Optional.of(body.cluster()))
                 : body;
         Supplier<RestoreView.RestorePlan> plan = OperationStarter.checkInAdvance(() -> plan(request));
         return operations.start(
@@ -117,7 +121,8 @@ class RestoresController {
         requireAgents(input.nodes());
         try {
             RecoveryPlanner planner = new RecoveryPlanner(jobs.catalog(List.of(input.node()), input.location()));
-            return RestoreView.RestorePlan.of(input.location(), planner.plan(request.target(), input.sourceIsRunning()));
+            return RestoreView.RestorePlan.of(
+                    input.location(), planner.plan(request.target(), input.sourceIsRunning()));
         } catch (UnrecoverableTargetException e) {
             throw ProblemException.ofField(NOT_RECOVERABLE, "target", String.valueOf(e.getMessage()));
         }
@@ -125,7 +130,8 @@ class RestoresController {
 
     /** The cutover needs every agent, and would find that out only after a recovery that may take hours. */
     private void requireAgents(List<Node> nodes) {
-        Map<NodeId, String> errors = survey.queryStatus(NodeAddresses.of(nodes), SURVEY_TIMEOUT).errors();
+        Map<NodeId, String> errors =
+                survey.queryStatus(NodeAddresses.of(nodes), SURVEY_TIMEOUT).errors();
         if (!errors.isEmpty()) {
             throw new ProblemException(
                     ProblemCode.CLUSTER_NOT_READY,
@@ -135,13 +141,19 @@ class RestoresController {
     }
 
     @GetMapping
-    @Operation(operationId = "listRestores", summary = "List restores", description = "Returns the most recently changed first.")
+    @Operation(
+            operationId = "listRestores",
+            summary = "List restores",
+            description = "Returns the most recently changed first.")
     Page<OperationView> restores(
             @RequestParam Optional<ClusterId> cluster,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
         return OperationView.page(
-                after, limit, before -> store.read(view -> view.operationsOfType(BackupOperations.RESTORE, cluster, before, limit + 1)));
+                after,
+                limit,
+                before -> store.read(
+                        view -> view.operationsOfType(BackupOperations.RESTORE, cluster, before, limit + 1)));
     }
 
     @GetMapping("/{id}")
@@ -150,8 +162,11 @@ class RestoresController {
     RestoreView restore(@PathVariable OperationId id) {
         var operation = store.read(view -> view.operation(id))
                 .filter(found -> found.type().equals(BackupOperations.RESTORE))
-                .orElseThrow(() -> new ProblemException(ProblemCode.OPERATION_NOT_FOUND, "Restore " + id + " does not exist."));
-        List<Node> nodes = store.read(view -> view.nodesOf(operation.subject().cluster().orElseThrow())).stream()
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.OPERATION_NOT_FOUND, "Restore " + id + " does not exist."));
+        List<Node> nodes = store
+                .read(view -> view.nodesOf(operation.subject().cluster().orElseThrow()))
+                .stream()
                 .filter(node -> node.id().value().equals(operation.parameters().get("node")))
                 .toList();
         return new RestoreView(OperationView.of(operation), Optional.empty(), jobs.progress(operation, nodes));

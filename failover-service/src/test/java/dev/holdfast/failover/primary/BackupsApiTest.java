@@ -1,5 +1,15 @@
 package dev.holdfast.failover.primary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.not;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.json.StoredFormat;
@@ -23,15 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.ResultActions;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.hasItem;
-import static org.hamcrest.Matchers.not;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 /** Tests backups, snapshots, verification and their schedules through the API. */
 class BackupsApiTest extends RecoveryApiTestBase {
@@ -58,12 +59,16 @@ class BackupsApiTest extends RecoveryApiTestBase {
     }
 
     private double gauge(String name) {
-        return meters.get("holdfast.backups." + name).tag("cluster", db.value()).gauge().value();
+        return meters.get("holdfast.backups." + name)
+                .tag("cluster", db.value())
+                .gauge()
+                .value();
     }
 
     private ResultActions takeSnapshot(String name) throws Exception {
         return mvc.perform(withBody(
-                "{\"cluster\": \"%s\", \"name\": \"%s\"}".formatted(db, name), withScope("operate", post("/api/v1/snapshots"))));
+                "{\"cluster\": \"%s\", \"name\": \"%s\"}".formatted(db, name),
+                withScope("operate", post("/api/v1/snapshots"))));
     }
 
     @Test
@@ -78,7 +83,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
                 postAs("operate", "/backups", ""),
                 postAs("operate", "/backups/verifications", ""),
                 takeSnapshot("one"))) {
-            response.andExpect(status().isConflict()).andExpect(jsonPath("$.code").value("backups-not-configured"));
+            response.andExpect(status().isConflict())
+                    .andExpect(jsonPath("$.code").value("backups-not-configured"));
         }
         read("/api/v1/clusters/unknown/backups").andExpect(status().isNotFound());
     }
@@ -144,7 +150,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
         repository().held.clear();
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
-        assertThat(CLUSTERS.agent(primary()).backups.jobs(JobAction.TakeBackup.class)).hasSize(1);
+        assertThat(CLUSTERS.agent(primary()).backups.jobs(JobAction.TakeBackup.class))
+                .hasSize(1);
         assertThat(repository().backups).hasSize(1);
     }
 
@@ -192,12 +199,14 @@ class BackupsApiTest extends RecoveryApiTestBase {
         skipTime(Duration.ofMinutes(10));
         backupReconciler.runOnce();
 
-        assertThat(agents()).allMatch(agent -> agent.backups.archive.equals(Optional.of(new BackupLocation(db, BACKUPS))));
+        assertThat(agents())
+                .allMatch(agent -> agent.backups.archive.equals(Optional.of(new BackupLocation(db, BACKUPS))));
         assertThat(operationsOfType(BackupOperations.BACKUP)).hasSize(1);
         assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED");
         Backup first = repository().backups.getFirst();
         assertThat(first.type()).isEqualTo(BackupType.FULL);
-        assertThat(gauge("last.completed")).isEqualTo((double) first.completedAt().getEpochSecond());
+        assertThat(gauge("last.completed"))
+                .isEqualTo((double) first.completedAt().getEpochSecond());
         assertThat(gauge("recoverable.until")).isGreaterThan(gauge("last.completed"));
         assertThat(gauge("last.verified")).isZero();
         assertThat(gauge("size")).isEqualTo(100);
@@ -243,14 +252,21 @@ class BackupsApiTest extends RecoveryApiTestBase {
         reconcileBackupsUntil(() -> !events("BACKUPS_DISABLED").isEmpty());
 
         assertThat(agents()).allMatch(agent -> agent.backups.archive.isEmpty());
-        assertThat(meters.find("holdfast.backups.size").tag("cluster", db.value()).gauge()).isNull();
+        assertThat(meters.find("holdfast.backups.size")
+                        .tag("cluster", db.value())
+                        .gauge())
+                .isNull();
         assertThat(repository().backups).hasSize(1);
     }
 
     @Test
     void schedulesContinueAfterFailover() {
         BackupSchedule hourly = new BackupSchedule(
-                Optional.empty(), Optional.of("0 * * * *"), Optional.empty(), Optional.of("0 * * * *"), "Europe/Berlin");
+                Optional.empty(),
+                Optional.of("0 * * * *"),
+                Optional.empty(),
+                Optional.of("0 * * * *"),
+                "Europe/Berlin");
         startWithBackups(new BackupSettings(BACKUPS.repository(), hourly, BackupRetention.DEFAULT, Optional.empty()));
         repository().add(BackupType.FULL, Optional.empty());
         scheduler.runOnce();
@@ -263,7 +279,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
         });
 
         assertThat(repository().backups.get(1).type()).isEqualTo(BackupType.DIFFERENTIAL);
-        assertThat(CLUSTERS.agent(primary()).backups.jobs(JobAction.TakeBackup.class)).isNotEmpty();
+        assertThat(CLUSTERS.agent(primary()).backups.jobs(JobAction.TakeBackup.class))
+                .isNotEmpty();
         assertThat(operationsOfType(BackupOperations.BACKUP).getFirst().startedBy())
                 .isEqualTo("schedule/backups/" + db + "/differential");
     }
@@ -273,11 +290,13 @@ class BackupsApiTest extends RecoveryApiTestBase {
         startWithBackups(BACKUPS);
         repository().add(BackupType.FULL, Optional.empty());
 
-        Operation passed = finish(accepted(postAs("operate", "/backups/verifications", "{\"target\": {\"lsn\": \"0/2000000\"}}")));
+        Operation passed =
+                finish(accepted(postAs("operate", "/backups/verifications", "{\"target\": {\"lsn\": \"0/2000000\"}}")));
 
         assertThat(passed.state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(agent("b").backups.jobs(JobAction.VerifyBackup.class))
-                .extracting(request -> ((JobAction.VerifyBackup) request.action()).target().describe())
+                .extracting(request ->
+                        ((JobAction.VerifyBackup) request.action()).target().describe())
                 .containsExactly("LSN 0/2000000");
         backupStatus()
                 .andExpect(jsonPath("$.lastVerification.backup").value("B1"))
@@ -289,7 +308,9 @@ class BackupsApiTest extends RecoveryApiTestBase {
 
         assertThat(failed.state()).isEqualTo(OperationState.FAILED);
         assertThat(events("BACKUP_VERIF.*")).containsExactly("BACKUP_VERIFIED", "BACKUP_VERIFICATION_FAILED");
-        backupStatus().andExpect(jsonPath("$.problems[0]").value("The last verification failed. File base/1/1259 is damaged."));
+        backupStatus()
+                .andExpect(
+                        jsonPath("$.problems[0]").value("The last verification failed. File base/1/1259 is damaged."));
     }
 
     @Test
@@ -312,14 +333,16 @@ class BackupsApiTest extends RecoveryApiTestBase {
 
         assertThat(deletion.state()).isEqualTo(OperationState.SUCCEEDED);
         read("/api/v1/snapshots?cluster=" + db).andExpect(jsonPath("$.items").isEmpty());
-        mvc.perform(withScope("admin", delete(snapshot))).andExpect(jsonPath("$.code").value("snapshot-not-found"));
+        mvc.perform(withScope("admin", delete(snapshot)))
+                .andExpect(jsonPath("$.code").value("snapshot-not-found"));
     }
 
     @Test
     void replaysSnapshotRequestAfterTheSnapshotExists() throws Exception {
         startWithBackups(BACKUPS);
         MockHttpServletRequestBuilder request = withBody(
-                        "{\"cluster\": \"%s\", \"name\": \"one\"}".formatted(db), withScope("operate", post("/api/v1/snapshots")))
+                        "{\"cluster\": \"%s\", \"name\": \"one\"}".formatted(db),
+                        withScope("operate", post("/api/v1/snapshots")))
                 .header("Idempotency-Key", "snapshot-" + db);
         OperationId id = finish(accepted(mvc.perform(request))).id();
 

@@ -1,9 +1,19 @@
 package dev.holdfast.failover.primary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.head;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+import dev.holdfast.api.ControlPlaneSnapshots;
+import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.api.ControlPlaneSnapshots;
-import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.hook.SynchronizationHook;
@@ -21,6 +31,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.snapshot.SnapshotCodec;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -37,20 +48,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.ResultActions;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.hamcrest.Matchers.containsString;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.head;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
-
-import dev.holdfast.api.agent.AgentCommand;
-import dev.holdfast.model.topology.Node;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Exports snapshots, loses the state while the nodes keep running, and imports the snapshots again. */
 class ControlPlaneSnapshotTest extends FailoverApiTestBase {
@@ -79,7 +79,9 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
             change.regions().forEach(region -> change.delete(region.id()));
             change.resources(FOLDER).forEach(folder -> change.delete(FOLDER, folder.name()));
             // Other test classes leave these in the shared store.
-            change.resources(DrillReport.TYPE).forEach(report -> change.delete(DrillReport.TYPE, report.key().toArray()));
+            change.resources(DrillReport.TYPE)
+                    .forEach(report ->
+                            change.delete(DrillReport.TYPE, report.key().toArray()));
             change.resources(DrPlan.TYPE).forEach(plan -> change.delete(DrPlan.TYPE, plan.id()));
             change.deleteGlobalPause();
         });
@@ -117,7 +119,8 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
         assertThat(revision()).isEqualTo(lastOfLostStore);
         upload(file, "")
                 .andExpect(status().isOk())
-                .andExpect(jsonPath("$.snapshotRevision").value(before.revision().value()))
+                .andExpect(
+                        jsonPath("$.snapshotRevision").value(before.revision().value()))
                 .andExpect(jsonPath("$.imported.note").value(1))
                 .andExpect(jsonPath("$.blockedClusters[0]").value(db.value()))
                 .andExpect(content().string(containsString("Routing control eu is OFF")))
@@ -181,7 +184,9 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
         assertThat(CLUSTERS.primary(db)).isEqualTo(primary);
         assertThat(state().resources()).isEqualTo(before.resources());
         assertThat(state().routingControls()).isEqualTo(before.routingControls());
-        assertThat(state().nodes()).filteredOn(node -> node.cluster().equals(other)).hasSize(3);
+        assertThat(state().nodes())
+                .filteredOn(node -> node.cluster().equals(other))
+                .hasSize(3);
     }
 
     @Test
@@ -363,7 +368,8 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
     /** Gateways and endpoint publication use only a confirmed primary. */
     private static void assertBlockedAndUnconfirmed(ClusterId cluster) {
         assertThat(CLUSTERS.phase(cluster)).isEqualTo(FailoverPhase.BLOCKED);
-        assertThat(CLUSTERS.primary(cluster).record().primaryState().confirmed()).isFalse();
+        assertThat(CLUSTERS.primary(cluster).record().primaryState().confirmed())
+                .isFalse();
     }
 
     private void assertConflict(byte[] file, String detail) throws Exception {

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.ReadinessReconciler;
@@ -15,6 +17,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.StepState;
@@ -28,8 +31,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.holdfast.platform.store.operation.Operation;
 
 class DrPlanExecutionTest extends DrPlanTestBase {
 

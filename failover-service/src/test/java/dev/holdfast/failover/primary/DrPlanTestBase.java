@@ -57,6 +57,7 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationStep;
@@ -81,7 +82,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
-import dev.holdfast.platform.store.operation.Operation;
 
 /**
  * Steps the operation engine and the primary reconciler, with fake agents, a fake region-service and a fake gateway.
@@ -104,7 +104,9 @@ abstract class DrPlanTestBase {
 
     Optional<VerificationReport> verification = Optional.empty();
     BackupStatus backups = backupsOfAge(Duration.ZERO);
-    @Nullable GatewayTrafficView traffic = traffic(0, 0);
+
+    @Nullable
+    GatewayTrafficView traffic = traffic(0, 0);
 
     /** Runs the calls of the engine. */
     Executor executor = Runnable::run;

@@ -1,10 +1,15 @@
 package dev.holdfast.failover.primary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.drill.DrillMetrics;
 import dev.holdfast.failover.drill.DrillReports;
 import dev.holdfast.failover.drill.DrillSchedules;
 import dev.holdfast.failover.drill.decision.DrillReport;
+import dev.holdfast.failover.drill.decision.DrillReport.State;
+import dev.holdfast.failover.drill.decision.DrillReport.Verdict;
 import dev.holdfast.failover.drplan.decision.ControlSetting;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
@@ -27,10 +32,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.holdfast.failover.drill.decision.DrillReport.State;
-import dev.holdfast.failover.drill.decision.DrillReport.Verdict;
 
 class DrillTest extends DrPlanTestBase {
 

@@ -1,7 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.job.JobClient;
-import dev.holdfast.model.id.NodeId;
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
@@ -10,8 +8,10 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;

@@ -1,8 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.model.backup.BackupSettings;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -15,6 +12,7 @@ import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.DataLossExposure;
@@ -35,6 +33,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
@@ -113,8 +113,10 @@ final class FakeAgent implements AgentApi {
             }
             accepted = command.fencingToken();
             receivedCommands.add(command);
-            CommandOutcome outcome =
-                    !failingCommands.contains(command.action().getClass()) && execute(command.fencingToken(), command.action()) ? CommandOutcome.DONE : CommandOutcome.FAILED;
+            CommandOutcome outcome = !failingCommands.contains(command.action().getClass())
+                            && execute(command.fencingToken(), command.action())
+                    ? CommandOutcome.DONE
+                    : CommandOutcome.FAILED;
             return CommandResponse.of(command, outcome, outcome == CommandOutcome.DONE ? "done" : "failed")
                     .withReport(report());
         }

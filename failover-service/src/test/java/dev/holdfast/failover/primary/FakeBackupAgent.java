@@ -12,6 +12,7 @@ import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.model.postgres.Lsn;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
-import java.nio.charset.StandardCharsets;
 
 /** The backup API of a {@link FakeAgent}. A job finishes when it is polled, unless the test holds it. */
 final class FakeBackupAgent implements BackupAgentApi {
@@ -76,7 +76,8 @@ final class FakeBackupAgent implements BackupAgentApi {
                             Optional.of("1"),
                             BackupCatalog.DEFAULT_SEGMENT_SIZE,
                             backups,
-                            List.of(new WalRange(1, 1, backups.size() + 1, clock.instant().minusSeconds(10))),
+                            List.of(new WalRange(
+                                    1, 1, backups.size() + 1, clock.instant().minusSeconds(10))),
                             List.of());
         }
     }
@@ -97,7 +98,9 @@ final class FakeBackupAgent implements BackupAgentApi {
 
     /** Returns the request of each distinct job of this type, oldest first. */
     synchronized List<JobRequest> jobs(Class<? extends JobAction> type) {
-        return requests.values().stream().filter(request -> type.isInstance(request.action())).toList();
+        return requests.values().stream()
+                .filter(request -> type.isInstance(request.action()))
+                .toList();
     }
 
     @Override
@@ -130,7 +133,9 @@ final class FakeBackupAgent implements BackupAgentApi {
         agent.requireReachable();
         requests.putIfAbsent(id, request);
         return statuses.compute(
-                id, (_, known) -> known == null || known.state() == JobStatus.State.RUNNING ? run(id, request.action()) : known);
+                id,
+                (_, known) ->
+                        known == null || known.state() == JobStatus.State.RUNNING ? run(id, request.action()) : known);
     }
 
     private JobStatus run(UUID id, JobAction action) {
@@ -193,6 +198,8 @@ final class FakeBackupAgent implements BackupAgentApi {
     @Override
     public synchronized List<JobStatus> runningJobs() {
         agent.requireReachable();
-        return statuses.values().stream().filter(status -> status.state() == JobStatus.State.RUNNING).toList();
+        return statuses.values().stream()
+                .filter(status -> status.state() == JobStatus.State.RUNNING)
+                .toList();
     }
 }

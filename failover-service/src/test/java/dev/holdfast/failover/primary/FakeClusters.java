@@ -1,6 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
@@ -8,6 +7,7 @@ import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.hook.FailoverHook;

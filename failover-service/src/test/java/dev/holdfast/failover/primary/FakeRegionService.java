@@ -1,5 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.api.ApplicationScale;
 import dev.holdfast.api.RoutingControlRequest;
 import dev.holdfast.api.RoutingControlView;
@@ -25,8 +27,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 
 /**
  * Serves the requests of {@code RegionServiceApi} over HTTP, with the preconditions and idempotency keys of

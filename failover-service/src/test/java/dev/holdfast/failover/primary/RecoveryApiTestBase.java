@@ -1,5 +1,9 @@
 package dev.holdfast.failover.primary;
 
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupSchedule;
@@ -9,6 +13,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.StepState;
@@ -21,13 +26,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.web.servlet.ResultActions;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
-
-import dev.holdfast.platform.reconciler.Controller;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.test.web.servlet.ResultActions;
 
 /** Base class for tests of backups and restores. Their controllers run only when the test steps them. */
 abstract class RecoveryApiTestBase extends FailoverApiTestBase {
@@ -139,7 +139,10 @@ abstract class RecoveryApiTestBase extends FailoverApiTestBase {
     }
 
     static OperationId accepted(ResultActions response) throws Exception {
-        String location = response.andExpect(status().isAccepted()).andReturn().getResponse().getHeader("Location");
+        String location = response.andExpect(status().isAccepted())
+                .andReturn()
+                .getResponse()
+                .getHeader("Location");
         String path = Objects.requireNonNull(location);
         return new OperationId(UUID.fromString(path.substring(path.lastIndexOf('/') + 1)));
     }

@@ -1,5 +1,12 @@
 package dev.holdfast.failover.primary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresState;
@@ -28,12 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.hamcrest.Matchers.containsString;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 /** Tests restores through the API, together with the failover controller. By default, b restores the data. */
 class RestoresApiTest extends RecoveryApiTestBase {
@@ -53,7 +54,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
     /** {@code fields} is empty or starts with a comma. DB stands for the cluster's ID. */
     private MockHttpServletRequestBuilder request(String query, String fields) {
         return withBody(
-                ("{\"cluster\": \"DB\"" + fields + "}").replace("DB", db.value()), withScope("admin", post(PATH + query)));
+                ("{\"cluster\": \"DB\"" + fields + "}").replace("DB", db.value()),
+                withScope("admin", post(PATH + query)));
     }
 
     private MockHttpServletRequestBuilder confirmed() {
@@ -72,7 +74,11 @@ class RestoresApiTest extends RecoveryApiTestBase {
     }
 
     private boolean isSuspended() {
-        return CLUSTERS.primary(db).record().blocked().map(Rejection::code).equals(Optional.of(Rejection.Code.RESTORE_IN_PROGRESS));
+        return CLUSTERS.primary(db)
+                .record()
+                .blocked()
+                .map(Rejection::code)
+                .equals(Optional.of(Rejection.Code.RESTORE_IN_PROGRESS));
     }
 
     private boolean isFencedEverywhere() {
@@ -82,7 +88,10 @@ class RestoresApiTest extends RecoveryApiTestBase {
     private void awaitServing() {
         reconcileUntil(() -> CLUSTERS.isFullyRecovered(db)
                 && CLUSTERS.agent(primary()).isPrimary()
-                && agents().stream().filter(agent -> agent.isFollowing(CLUSTERS.agent(primary()))).count() == 2);
+                && agents().stream()
+                                .filter(agent -> agent.isFollowing(CLUSTERS.agent(primary())))
+                                .count()
+                        == 2);
     }
 
     private void assertRestoredOn(String letter) {
@@ -116,7 +125,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
     @Test
     void requiresAdminScope() throws Exception {
         for (String path : List.of(PATH, "/api/v1/%72estores")) {
-            mvc.perform(withBody("{}", withScope("operate", post(URI.create(path))))).andExpect(status().isForbidden());
+            mvc.perform(withBody("{}", withScope("operate", post(URI.create(path)))))
+                    .andExpect(status().isForbidden());
         }
     }
 
@@ -271,7 +281,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
         assertRestoredOn("b");
         assertThat(agent("b").backups.jobs(JobAction.StageRestore.class)).hasSize(1);
-        assertThat(events("RESTORE_.*|CLUSTER_RESTORED")).containsExactly("RESTORE_CUTOVER_STARTED", "CLUSTER_RESTORED");
+        assertThat(events("RESTORE_.*|CLUSTER_RESTORED"))
+                .containsExactly("RESTORE_CUTOVER_STARTED", "CLUSTER_RESTORED");
         assertThat(CLUSTERS.epoch(db)).isEqualTo(3);
     }
 
@@ -335,7 +346,8 @@ class RestoresApiTest extends RecoveryApiTestBase {
         OperationId id = startAndReach("fence");
         CLUSTERS.await(db, this::isFencedEverywhere);
         PrimaryRecord suspended = CLUSTERS.primary(db).record();
-        List<List<AgentCommand>> commands = agents().stream().map(FakeAgent::commands).toList();
+        List<List<AgentCommand>> commands =
+                agents().stream().map(FakeAgent::commands).toList();
 
         CLUSTERS.setVerdict(db, agent("a").node, HealthStatus.UNHEALTHY);
         skipTime(Duration.ofSeconds(20));

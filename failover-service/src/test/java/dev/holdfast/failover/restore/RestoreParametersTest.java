@@ -2,6 +2,7 @@ package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.json.StoredFormat;
 import org.junit.jupiter.api.Test;
+
 class RestoreParametersTest {
 
     @Test

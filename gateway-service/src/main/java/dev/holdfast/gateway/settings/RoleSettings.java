@@ -42,6 +42,8 @@ public record RoleSettings(
 
     /** Returns the cluster state that this gateway uses for routing. */
     public ClusterState routingState(ClusterState state) {
-        return isGlobal() ? GlobalGatewayStateMapper.substituteRegionalGateways(state, new ClusterId(regionalGateways)) : state;
+        return isGlobal()
+                ? GlobalGatewayStateMapper.substituteRegionalGateways(state, new ClusterId(regionalGateways))
+                : state;
     }
 }

@@ -106,7 +106,8 @@ class GlobalGatewayStateMapperTest {
 
     /** Returns the settings of the shop cluster as seen by a global gateway. */
     private static ClusterSettings throughGateways(ClusterSettings shop) {
-        ClusterState state = GlobalGatewayStateMapper.substituteRegionalGateways(state(shop, Set.of(), List.of()), GATEWAYS);
+        ClusterState state =
+                GlobalGatewayStateMapper.substituteRegionalGateways(state(shop, Set.of(), List.of()), GATEWAYS);
         return Objects.requireNonNull(state.clusters().get(SHOP)).cluster().settings();
     }
 
@@ -125,8 +126,8 @@ class GlobalGatewayStateMapperTest {
 
     @Test
     void hasNoTargetsUntilGatewayClusterIsDeclared() {
-        ClusterState state =
-                GlobalGatewayStateMapper.substituteRegionalGateways(state(Set.of(), List.of()), new ClusterId("not-yet"));
+        ClusterState state = GlobalGatewayStateMapper.substituteRegionalGateways(
+                state(Set.of(), List.of()), new ClusterId("not-yet"));
         assertThat(serving(RoutingTable.of(state, RoutingTable.EMPTY), SHOP)).isEmpty();
     }
 

@@ -1,13 +1,14 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+
 /** Configures WAL archiving and backup jobs. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BackupToolSettings.class)
@@ -26,7 +27,13 @@ class BackupConfiguration {
     }
 
     @Bean
-    BackupJobs backupJobs(CommandExecutor executor, PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
-        return new BackupJobs(new BackupTasks(executor.record().cluster(), engine, repositories, archive, clock), RESPONSE_WAIT);
+    BackupJobs backupJobs(
+            CommandExecutor executor,
+            PostgresEngine engine,
+            Repositories repositories,
+            WalArchive archive,
+            InstantSource clock) {
+        return new BackupJobs(
+                new BackupTasks(executor.record().cluster(), engine, repositories, archive, clock), RESPONSE_WAIT);
     }
 }

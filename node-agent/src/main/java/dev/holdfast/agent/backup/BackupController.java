@@ -1,6 +1,5 @@
 package dev.holdfast.agent.backup;
 
-import io.swagger.v3.oas.annotations.tags.Tag;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -13,6 +12,7 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.backup.BackupCatalog;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.io.IOException;
 import java.util.List;
@@ -27,6 +27,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+
 /** Implements {@link BackupAgentApi}. */
 @RestController
 @RequestMapping(path = "/api/v1/agent", produces = MediaType.APPLICATION_JSON_VALUE)

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Runs jobs on their own threads and remembers their results in memory. A job replaces a running one of the same kind,
  * because the control plane starts it only after abandoning the other. Thread-safe.
@@ -77,7 +78,10 @@ final class BackupJobs implements AutoCloseable {
     }
 
     synchronized List<JobStatus> running() {
-        return jobs.values().stream().filter(Job::isRunning).map(job -> job.status).toList();
+        return jobs.values().stream()
+                .filter(Job::isRunning)
+                .map(job -> job.status)
+                .toList();
     }
 
     /** Cancels all jobs, so that no process outlives the agent. */
@@ -142,9 +146,10 @@ final class BackupJobs implements AutoCloseable {
                 log.error("Unexpected error in job {}", id, e);
                 result = JobStatus.of(id, JobStatus.State.FAILED, "Unexpected error: " + e);
             }
-            finish(result.state() != JobStatus.State.SUCCEEDED && cancelReason.isPresent()
-                    ? JobStatus.of(id, JobStatus.State.CANCELED, cancelReason.get())
-                    : result);
+            finish(
+                    result.state() != JobStatus.State.SUCCEEDED && cancelReason.isPresent()
+                            ? JobStatus.of(id, JobStatus.State.CANCELED, cancelReason.get())
+                            : result);
         }
 
         /** The output of a terminated program can arrive after the job has finished. */

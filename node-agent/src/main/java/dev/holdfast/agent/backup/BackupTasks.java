@@ -1,9 +1,8 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.Progress;
 import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
@@ -26,6 +25,7 @@ import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.UnrecoverableTargetException;
 import dev.holdfast.model.backup.VerificationReport;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** Performs the actions of jobs. Each can be repeated after a crash, and an interrupt cancels it. */
 final class BackupTasks implements JobRunner {
 
@@ -62,7 +63,12 @@ final class BackupTasks implements JobRunner {
     private final WalArchive archive;
     private final InstantSource clock;
 
-    BackupTasks(ClusterId cluster, PostgresEngine engine, Repositories repositories, WalArchive archive, InstantSource clock) {
+    BackupTasks(
+            ClusterId cluster,
+            PostgresEngine engine,
+            Repositories repositories,
+            WalArchive archive,
+            InstantSource clock) {
         this.cluster = cluster;
         this.local = engine.localServer();
         this.binaries = engine.binaries();
@@ -129,7 +135,11 @@ final class BackupTasks implements JobRunner {
         }
         Backup backup = takenBy(id, catalog)
                 .orElseThrow(() -> new PostgresException("The backup finished, but the repository does not list it"));
-        plan(catalog, RecoveryTarget.LATEST.withBackup(Optional.of(backup.label())).withTimeline(Optional.of(backup.timeline())));
+        plan(
+                catalog,
+                RecoveryTarget.LATEST
+                        .withBackup(Optional.of(backup.label()))
+                        .withTimeline(Optional.of(backup.timeline())));
         return "Took %s backup %s: %d MB of data, %d MB in the repository."
                 .formatted(
                         backup.type().name().toLowerCase(Locale.ROOT),
@@ -146,7 +156,8 @@ final class BackupTasks implements JobRunner {
                 .max()
                 .orElse(0);
         return catalog.histories().stream()
-                        .anyMatch(history -> history.id() > baseTimeline && history.restoredAt().isPresent())
+                        .anyMatch(history -> history.id() > baseTimeline
+                                && history.restoredAt().isPresent())
                 ? BackupType.FULL
                 : requested;
     }
@@ -165,7 +176,8 @@ final class BackupTasks implements JobRunner {
         }
         RetentionPlan plan = RetentionPlan.of(catalog, settings);
         repository.expire(catalog, plan);
-        List<String> labels = plan.expired().reversed().stream().map(Backup::label).toList();
+        List<String> labels =
+                plan.expired().reversed().stream().map(Backup::label).toList();
         return (labels.isEmpty() ? "No backup has expired" : "Deleted " + String.join(", ", labels))
                 + "; all WAL after backup " + plan.continuousFrom().label() + " is kept.";
     }
@@ -186,15 +198,22 @@ final class BackupTasks implements JobRunner {
             return "The data is already restored to " + request.target().describe() + ".";
         }
         Optional<BackupLocation> otherArchive = request.archive().filter(location -> !location.isSameAs(source));
-        if (otherArchive.isPresent() && repositories.open(otherArchive.get()).list().systemIdentifier().isPresent()) {
+        if (otherArchive.isPresent()
+                && repositories
+                        .open(otherArchive.get())
+                        .list()
+                        .systemIdentifier()
+                        .isPresent()) {
             throw new PostgresException("The " + otherArchive.get() + " is in use for the data that would be replaced."
                     + " Remove postgresql.backup, restore, and then declare it with a new location");
         }
         BackupCatalog catalog = repository.list();
         RecoveryPlan plan = plan(catalog, request.target());
         // With an empty archive_command, the new timeline's files stay marked for archiving.
-        Map<String, String> parameters = Map.of("archive_mode", "on", LIBRARIES, preloadLibraries(request.parameters()));
-        int reserved = Math.max(request.reservedTimeline(), catalog.timelineIds().last());
+        Map<String, String> parameters =
+                Map.of("archive_mode", "on", LIBRARIES, preloadLibraries(request.parameters()));
+        int reserved =
+                Math.max(request.reservedTimeline(), catalog.timelineIds().last());
         IsolatedServer server = server(staged.directory());
         try (server) {
             Recovery recovery = new Recovery(local, binaries, repository, server, progress);
@@ -241,9 +260,10 @@ final class BackupTasks implements JobRunner {
             plan = Optional.of(plan(catalog, request.target()));
             Map<String, String> parameters =
                     Map.of("archive_mode", "off", "fsync", "off", LIBRARIES, preloadLibraries(request.parameters()));
-            reached = Optional.of(
-                    new Recovery(local, binaries, repository, server, progress).run(plan.get(), request.target(), 0, parameters));
-            checks.add("All file checksums match, and recovery reached " + request.target().describe() + ".");
+            reached = Optional.of(new Recovery(local, binaries, repository, server, progress)
+                    .run(plan.get(), request.target(), 0, parameters));
+            checks.add("All file checksums match, and recovery reached "
+                    + request.target().describe() + ".");
             server.adopt(false);
             PostgresClient client = server.start(() -> {});
             restoreDuration = Optional.of(Duration.between(startedAt, clock.instant()));
@@ -276,7 +296,10 @@ final class BackupTasks implements JobRunner {
                 problems.isEmpty() ? JobStatus.State.SUCCEEDED : JobStatus.State.FAILED,
                 problems.isEmpty()
                         ? "Verified backup %s in %d s. %s"
-                                .formatted(report.backup().orElseThrow(), report.duration().toSeconds(), String.join(" ", checks))
+                                .formatted(
+                                        report.backup().orElseThrow(),
+                                        report.duration().toSeconds(),
+                                        String.join(" ", checks))
                         : String.join(" ", problems),
                 Optional.empty(),
                 Optional.of(report));
@@ -306,7 +329,8 @@ final class BackupTasks implements JobRunner {
 
     /** Extensions may need their libraries to replay WAL and to read their tables. */
     private String preloadLibraries(Map<String, String> declared) throws PostgresException {
-        String libraries = declared.getOrDefault(LIBRARIES, local.settings().parameters().get(LIBRARIES));
+        String libraries =
+                declared.getOrDefault(LIBRARIES, local.settings().parameters().get(LIBRARIES));
         if (libraries != null) {
             return libraries;
         }

@@ -2,6 +2,7 @@ package dev.holdfast.agent.backup;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+
 /**
  * Settings of the backup programs on a PostgreSQL node.
  *

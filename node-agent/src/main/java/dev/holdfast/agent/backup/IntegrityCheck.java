@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * Checks tables and B-tree indexes with the amcheck extension. It visits the databases itself, because
  * {@code pg_amcheck --all} succeeds even when it skips some.
@@ -40,7 +41,8 @@ final class IntegrityCheck {
 
     /** Adds a summary to {@code checks}, and returns the first problems. Changes the database, so it must be a copy. */
     List<String> run(List<String> checks, Progress progress) throws SQLException, PostgresException {
-        if (client.queryValue(UNLIMITED, "SELECT 1 FROM pg_available_extensions WHERE name = 'amcheck'").isEmpty()) {
+        if (client.queryValue(UNLIMITED, "SELECT 1 FROM pg_available_extensions WHERE name = 'amcheck'")
+                .isEmpty()) {
             checks.add("Skipped amcheck, which is not installed.");
             return List.of();
         }
@@ -59,7 +61,8 @@ final class IntegrityCheck {
             }
         }
         if (problems.isEmpty()) {
-            checks.add("amcheck passed on %d tables and indexes in %d databases.".formatted(relations, databases.size()));
+            checks.add(
+                    "amcheck passed on %d tables and indexes in %d databases.".formatted(relations, databases.size()));
         }
         return problems;
     }

@@ -6,6 +6,7 @@ import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import java.io.IOException;
 import java.util.UUID;
+
 /** Performs the work of jobs. */
 interface JobRunner {
 

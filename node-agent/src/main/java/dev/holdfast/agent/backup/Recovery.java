@@ -1,7 +1,7 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.WalFiles;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.ControlFile;
@@ -19,7 +19,6 @@ import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * Restores a backup into an {@link IsolatedServer} and replays WAL to a target. It succeeds only if the target was
  * reached, and leaves the copy promoted and cleanly stopped.
@@ -42,8 +42,9 @@ final class Recovery {
     private static final long RESERVED_BYTES = 256L << 20;
 
     /** PostgreSQL 18.6 rejects the suffix Z at startup, although {@code ALTER SYSTEM} accepts it. */
-    private static final DateTimeFormatter TARGET_TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TARGET_TIME = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /**
      * Serves exactly the planned files. PostgreSQL would otherwise continue on an ancestor timeline, and would treat a
@@ -113,9 +114,13 @@ final class Recovery {
         DurableFile.write(server.data().resolve("recovery.signal"), "");
         // A tablespace that was created after the backup would be linked to the source's own files.
         Path tablespaces = server.data().resolve("pg_tblspc");
-        binaries.runSystemCommand(List.of("chmod", "u-w", tablespaces.toString()), local.timeouts().start());
+        binaries.runSystemCommand(
+                List.of("chmod", "u-w", tablespaces.toString()),
+                local.timeouts().start());
         replay(plan, target);
-        binaries.runSystemCommand(List.of("chmod", "u+w", tablespaces.toString()), local.timeouts().start());
+        binaries.runSystemCommand(
+                List.of("chmod", "u+w", tablespaces.toString()),
+                local.timeouts().start());
         for (Path placeholder : placeholders) {
             Files.delete(placeholder);
         }
@@ -143,7 +148,8 @@ final class Recovery {
     }
 
     private void writeScripts(RecoveryPlan plan) throws IOException, PostgresException {
-        Stream<String> history = Stream.of(TimelineHistory.fileName(plan.timeline().id()));
+        Stream<String> history =
+                Stream.of(TimelineHistory.fileName(plan.timeline().id()));
         DurableFile.write(
                 server.directory().resolve("planned"),
                 Stream.concat(history, plan.segmentNames()).collect(Collectors.joining("\n", "", "\n")));
@@ -204,11 +210,12 @@ final class Recovery {
             if (Files.getFileStore(server.directory()).getUsableSpace() < RESERVED_BYTES) {
                 throw new PostgresException("The disk of " + server.directory() + " is almost full.");
             }
-            String name = ScriptOutput.read(server.directory().resolve("current")).orElse("");
+            String name =
+                    ScriptOutput.read(server.directory().resolve("current")).orElse("");
             if (name.matches("[0-9A-F]{24}")) {
                 long done = WalFiles.segmentNumber(name, plan.segmentSize()) - plan.firstSegment();
-                progress.report(
-                        "Replaying WAL", Optional.of((int) (100 * done / (plan.lastSegment() - plan.firstSegment() + 1))));
+                progress.report("Replaying WAL", Optional.of((int)
+                        (100 * done / (plan.lastSegment() - plan.firstSegment() + 1))));
             }
         } catch (IOException e) {
             throw new PostgresException("Cannot monitor " + server.directory() + ": " + e, e);
@@ -224,16 +231,21 @@ final class Recovery {
     /** Without a target, PostgreSQL treats a damaged record as the end of the WAL, and promotes without an error. */
     private void requireEndOfArchive(RecoveryPlan plan, Lsn end)
             throws IOException, PostgresException, InterruptedException {
-        // The last record may continue in a segment that was never archived, so the end can be anywhere in the last one.
+        // The last record may continue in a segment that was never archived, so the end can be anywhere in the last
+        // one.
         long reached = Math.min(end.value() / plan.segmentSize(), plan.lastSegment());
         if (reached < plan.lastSegment()) {
-            throw new PostgresException("Recovery stopped at LSN %s in WAL segment %s, which is damaged. The archive extends to LSN %s."
-                    .formatted(end, plan.segmentName(reached), plan.endLsn()));
+            throw new PostgresException(
+                    "Recovery stopped at LSN %s in WAL segment %s, which is damaged. The archive extends to LSN %s."
+                            .formatted(end, plan.segmentName(reached), plan.endLsn()));
         }
         if (end.isBefore(plan.endLsn())) {
             String name = plan.segmentName(reached);
             Path fetched = server.directory().resolve("last-segment");
-            binaries.runIn(server.data(), List.of("sh", "../restore", name, fetched.toString()), local.timeouts().copy());
+            binaries.runIn(
+                    server.data(),
+                    List.of("sh", "../restore", name, fetched.toString()),
+                    local.timeouts().copy());
             repository.verifySegment(name, fetched);
         }
     }

@@ -9,6 +9,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+
 /** Reads the short files that scripts write as the user of PostgreSQL. */
 final class ScriptOutput {
 

@@ -1,24 +1,22 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
-import dev.holdfast.api.VisibleText;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.postgres.Digest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * Maintains the scripts that {@code archive_command} and {@code restore_command} run. They work without the agent, so
  * archiving continues while it or the control plane is down. Thread-safe.
@@ -54,7 +52,8 @@ final class WalArchive {
     synchronized void configure(BackupLocation location) throws IOException, PostgresException, InterruptedException {
         String database = local.dataDirectory().readControlFile().systemIdentifier();
         String fingerprint = HoldfastJson.jsonMapper()
-                .writeValueAsString(List.of(location.cluster(), location.settings().repository(), database, directory.toString()));
+                .writeValueAsString(
+                        List.of(location.cluster(), location.settings().repository(), database, directory.toString()));
         String header = "# Written by the Holdfast node-agent for settings " + Digest.of(fingerprint, 8) + "\n";
         Path script = directory.resolve("archive");
         if (Files.exists(script) && Files.readString(script).startsWith(header)) {
@@ -72,7 +71,9 @@ final class WalArchive {
             throw new PostgresException("The " + location + " holds backups of another database (system identifier "
                     + stored.get() + ", not " + database + "); restore from it, or declare another location");
         }
-        DurableFile.write(directory.resolve("restore"), header + repository.restoreScript(local.settings().data()));
+        DurableFile.write(
+                directory.resolve("restore"),
+                header + repository.restoreScript(local.settings().data()));
         DurableFile.write(script, header + "archive() {\n" + repository.archiveScript() + "}\n" + WRAPPER);
     }
 

@@ -113,8 +113,16 @@ final class CommandDecider {
                             Lease _,
                             Release _ -> false;
                 };
-            case Create _, Restore _, Prepare _, Resume _, Verify _, Restart _, Configure _, DropSlots _, Lease _, Release _ ->
-                false;
+            case Create _,
+                    Restore _,
+                    Prepare _,
+                    Resume _,
+                    Verify _,
+                    Restart _,
+                    Configure _,
+                    DropSlots _,
+                    Lease _,
+                    Release _ -> false;
         };
     }
 
@@ -194,7 +202,8 @@ final class CommandDecider {
             case Restore _ ->
                 record.hasEpoch(command.fencingToken().epoch(), RoleAssignment::primarySince)
                         ? record.withAccepted(command, role, notFenced)
-                        : record.withAccepted(command, Optional.empty(), notFenced).withLeasedIn(Optional.empty());
+                        : record.withAccepted(command, Optional.empty(), notFenced)
+                                .withLeasedIn(Optional.empty());
             case Promote(var quorum) ->
                 record.withAccepted(
                         command,

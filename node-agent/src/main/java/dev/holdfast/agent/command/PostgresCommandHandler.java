@@ -73,7 +73,8 @@ public final class PostgresCommandHandler implements CommandHandler {
         }
         return switch (command.action()) {
             case CommandAction.Create(var parameters) -> primaryResult(engine.create(parameters));
-            case CommandAction.Restore(var job, var parameters) -> primaryResult(engine.installRestore(job, parameters));
+            case CommandAction.Restore(var job, var parameters) ->
+                primaryResult(engine.installRestore(job, parameters));
             case CommandAction.Detach(var quorum) -> standbyResult(engine.detachStandby(quorum));
             case CommandAction.Prepare(var quorum) ->
                 standbyResult(

@@ -146,7 +146,10 @@ class AgentConfiguration {
 
     @Bean(initMethod = "resumeAfterRestart")
     CommandExecutor commandExecutor(
-            AgentRecordFile recordFile, FailureTrackingCommandHandler commands, AgentSettings settings, ChangeNotifier changeNotifier)
+            AgentRecordFile recordFile,
+            FailureTrackingCommandHandler commands,
+            AgentSettings settings,
+            ChangeNotifier changeNotifier)
             throws IOException {
         return new CommandExecutor(
                 recordFile,

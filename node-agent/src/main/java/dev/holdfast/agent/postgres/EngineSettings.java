@@ -1,8 +1,8 @@
 package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.process.Shell;
-import java.nio.file.Files;
 import dev.holdfast.model.id.NodeId;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

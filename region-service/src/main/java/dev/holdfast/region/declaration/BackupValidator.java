@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 /** Validates the backup settings of a PostgreSQL cluster, and resolves their masked secrets. */
 public final class BackupValidator {
 
@@ -42,14 +43,17 @@ public final class BackupValidator {
                 FIELD + "repository",
                 "must set exactly one of directory and s3");
         violations.addIf(
-                repository.encryptionKey()
+                repository
+                        .encryptionKey()
                         .filter(key -> key.length() < MIN_KEY_LENGTH && !key.equals(RestartHook.MASKED))
                         .isPresent(),
                 FIELD + "repository.encryptionKey",
                 "must be at least " + MIN_KEY_LENGTH + " characters long; generate one with openssl rand -base64 48");
         violations.addIf(
-                repository.s3()
-                        .filter(bucket -> bucket.accessKeyId().isPresent() != bucket.secretAccessKey().isPresent())
+                repository
+                        .s3()
+                        .filter(bucket -> bucket.accessKeyId().isPresent()
+                                != bucket.secretAccessKey().isPresent())
                         .isPresent(),
                 FIELD + "repository.s3",
                 "must set both accessKeyId and secretAccessKey, or neither to use the instance's role");
@@ -67,20 +71,27 @@ public final class BackupValidator {
      * Replaces masked secrets with the stored ones. Adds a violation if there is none, or if the declaration changes the
      * key of the repository in use, which would lose the only copy of the key that the backups need.
      */
-    public static BackupSettings resolveSecrets(BackupSettings declared, Optional<BackupSettings> stored, Violations violations) {
+    public static BackupSettings resolveSecrets(
+            BackupSettings declared, Optional<BackupSettings> stored, Violations violations) {
         BackupRepository repository = declared.repository();
         if (repository == null) {
             return declared;
         }
         Optional<BackupRepository> before = stored.map(BackupSettings::repository);
-        Optional<String> key = resolve("encryptionKey", repository.encryptionKey(), before.flatMap(BackupRepository::encryptionKey), violations);
-        Optional<S3Bucket> s3 = repository.s3().map(bucket -> bucket.withSecretAccessKey(resolve(
-                "s3.secretAccessKey",
-                bucket.secretAccessKey(),
-                before.flatMap(BackupRepository::s3)
-                        .filter(previous -> previous.endpoint().equals(bucket.endpoint()))
-                        .flatMap(S3Bucket::secretAccessKey),
-                violations)));
+        Optional<String> key = resolve(
+                "encryptionKey",
+                repository.encryptionKey(),
+                before.flatMap(BackupRepository::encryptionKey),
+                violations);
+        Optional<S3Bucket> s3 = repository
+                .s3()
+                .map(bucket -> bucket.withSecretAccessKey(resolve(
+                        "s3.secretAccessKey",
+                        bucket.secretAccessKey(),
+                        before.flatMap(BackupRepository::s3)
+                                .filter(previous -> previous.endpoint().equals(bucket.endpoint()))
+                                .flatMap(S3Bucket::secretAccessKey),
+                        violations)));
         violations.addIf(
                 before.filter(previous -> previous.location().equals(repository.location()))
                         .filter(previous -> !previous.encryptionKey().equals(key))

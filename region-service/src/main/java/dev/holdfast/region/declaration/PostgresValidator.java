@@ -55,7 +55,11 @@ public final class PostgresValidator {
                 "postgresql.failover.verification.checks",
                 postgresql.get().failover().verification().checks(),
                 violations);
-        postgresql.get().backup().ifPresent(backup -> BackupValidator.check(backup, postgresql.get().parameters(), violations));
+        postgresql
+                .get()
+                .backup()
+                .ifPresent(
+                        backup -> BackupValidator.check(backup, postgresql.get().parameters(), violations));
         checkListeners(id, postgresql.get().listeners(), existing, violations);
         postgresql.get().parameters().forEach((name, value) -> {
             String field = "postgresql.parameters." + name;

@@ -1,6 +1,5 @@
 package dev.holdfast.region.topology;
 
-import dev.holdfast.region.declaration.BackupValidator;
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
 import dev.holdfast.api.NodeView;
@@ -22,6 +21,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.BackupValidator;
 import dev.holdfast.region.declaration.ClusterChangePlan;
 import dev.holdfast.region.declaration.ClusterChangePlan.NodeChange;
 import dev.holdfast.region.declaration.ClusterValidator;
@@ -117,7 +117,8 @@ final class ClusterService {
             var hooks = HookSecretResolver.resolve("postgresql.failover.hooks", failover.hooks(), policy, violations);
             return settings.with(failover.with(hooks))
                     .withBackup(settings.backup()
-                            .map(backup -> BackupValidator.resolveSecrets(backup, stored.flatMap(ClusterSettings::backup), violations)));
+                            .map(backup -> BackupValidator.resolveSecrets(
+                                    backup, stored.flatMap(ClusterSettings::backup), violations)));
         });
         return declared.withDrivers(
                 postgresql, HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));

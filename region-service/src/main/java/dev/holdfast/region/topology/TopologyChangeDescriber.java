@@ -1,7 +1,7 @@
 package dev.holdfast.region.topology;
 
-import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.WebhookSettings;

@@ -1,5 +1,7 @@
 package dev.holdfast.region.topology;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSettings;
@@ -7,6 +9,7 @@ import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.region.ApiTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,8 +20,6 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.holdfast.region.ApiTest;
 
 /** Tests the declaration of {@code postgresql.backup}. Every secret in this test contains {@code SECRET}. */
 class BackupDeclarationApiTest extends ApiTest {
@@ -44,7 +45,8 @@ class BackupDeclarationApiTest extends ApiTest {
     }
 
     private Optional<BackupSettings> stored() {
-        return store.read(view -> view.cluster(new ClusterId("orders")).orElseThrow().settings().backup());
+        return store.read(view ->
+                view.cluster(new ClusterId("orders")).orElseThrow().settings().backup());
     }
 
     private void assertStoredSecrets(String encryptionKey, String secretAccessKey) {
@@ -85,7 +87,12 @@ class BackupDeclarationApiTest extends ApiTest {
         expectSuccess(put(PATH, declaration(S3)));
         Revision before = revision();
 
-        expectSuccess(put(PATH, HoldfastJson.jsonMapper().readTree(body(get(PATH))).path("declaration").toString()));
+        expectSuccess(put(
+                PATH,
+                HoldfastJson.jsonMapper()
+                        .readTree(body(get(PATH)))
+                        .path("declaration")
+                        .toString()));
 
         assertThat(revision()).isEqualTo(before);
         assertStoredSecrets(KEY, "SECRET-access-key");
@@ -116,7 +123,10 @@ class BackupDeclarationApiTest extends ApiTest {
         expectSuccess(put(PATH, declaration(S3)));
 
         MvcTestResult rejected = expectProblem(
-                patchBackup("{\"repository\": " + patch + "}"), 422, "validation-failed", FIELD + "repository." + field);
+                patchBackup("{\"repository\": " + patch + "}"),
+                422,
+                "validation-failed",
+                FIELD + "repository." + field);
 
         assertThat(body(rejected)).contains(message).doesNotContain("SECRET");
         assertStoredSecrets(KEY, "SECRET-access-key");
@@ -176,7 +186,11 @@ class BackupDeclarationApiTest extends ApiTest {
                                 "region": null, "path": null, "pathStyle": null, "caCertificate": null}}}""";
 
         expectSuccess(put(PATH, declaration(nulls)));
-        expectProblem(put(PATH, declaration("{\"repository\": null, \"schedule\": null}")), 422, "validation-failed", FIELD + "repository");
+        expectProblem(
+                put(PATH, declaration("{\"repository\": null, \"schedule\": null}")),
+                422,
+                "validation-failed",
+                FIELD + "repository");
     }
 
     @Test

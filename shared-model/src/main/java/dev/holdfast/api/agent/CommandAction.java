@@ -1,6 +1,5 @@
 package dev.holdfast.api.agent;
 
-import java.util.UUID;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /** The action of an agent command. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")

@@ -1,6 +1,7 @@
 package dev.holdfast.api.backup;
 
 import java.util.Optional;
+
 /**
  * The state of WAL archiving on one node.
  *

@@ -1,17 +1,15 @@
 package dev.holdfast.api.backup;
 
-import org.springframework.web.service.annotation.PutExchange;
-import org.springframework.web.service.annotation.DeleteExchange;
-
-import org.springframework.web.service.annotation.HttpExchange;
 import dev.holdfast.model.backup.BackupCatalog;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
-
+import org.springframework.web.service.annotation.DeleteExchange;
 import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
+import org.springframework.web.service.annotation.PutExchange;
 
 /** The backup API of a node agent. Jobs run beside role commands, and neither waits for the other. */
 @HttpExchange("/api/v1/agent")

@@ -8,10 +8,11 @@ import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import jakarta.validation.constraints.Pattern;
+
 /** What a job does. No job changes the node's data directory or role. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "job")
 @JsonSubTypes({

@@ -3,6 +3,7 @@ package dev.holdfast.api.backup;
 import dev.holdfast.model.backup.VerificationReport;
 import java.util.Optional;
 import java.util.UUID;
+
 /**
  * The state of a job.
  *

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+
 /**
  * The backups and archived WAL of one cluster, as listed from the repository.
  *

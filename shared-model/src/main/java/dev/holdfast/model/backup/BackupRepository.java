@@ -2,9 +2,10 @@ package dev.holdfast.model.backup;
 
 import dev.holdfast.model.hook.RestartHook;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
-import jakarta.validation.constraints.Pattern;
+
 /**
  * The location of backups and archived WAL: either a directory or an S3 bucket. Clusters can share a repository.
  *
@@ -30,7 +31,8 @@ public record BackupRepository(
     public BackupRepository withMaskedSecrets() {
         return new BackupRepository(
                 directory,
-                s3.map(bucket -> bucket.withSecretAccessKey(bucket.secretAccessKey().map(_ -> RestartHook.MASKED))),
+                s3.map(bucket ->
+                        bucket.withSecretAccessKey(bucket.secretAccessKey().map(_ -> RestartHook.MASKED))),
                 encryptionKey.map(_ -> RestartHook.MASKED));
     }
 

@@ -1,8 +1,10 @@
 package dev.holdfast.model.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import static java.util.Objects.requireNonNullElse;
+
 /**
  * How many backups are kept. Snapshots and the last verified backup are kept in addition.
  *

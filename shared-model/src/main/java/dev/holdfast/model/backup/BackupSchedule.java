@@ -1,8 +1,10 @@
 package dev.holdfast.model.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
-import static java.util.Objects.requireNonNullElse;
+
 /**
  * Cron expressions for backups and their verification. Work without an expression runs only on request.
  *

@@ -1,12 +1,14 @@
 package dev.holdfast.model.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import java.util.Map;
 import java.util.Optional;
-import static java.util.Objects.requireNonNullElse;
+
 /**
  * Backups and WAL archiving of a PostgreSQL cluster.
  *

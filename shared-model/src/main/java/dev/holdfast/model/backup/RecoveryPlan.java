@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+
 /**
  * The backup and the WAL from which a target is restored. Recovery stops earlier if it reaches the target.
  *

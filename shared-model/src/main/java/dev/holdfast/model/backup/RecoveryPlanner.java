@@ -9,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+
 /**
  * Selects the backup and the WAL for a recovery target. It checks that the WAL is continuous, because PostgreSQL treats
  * a missing segment as the end of the archive, and pgBackRest's own checks do not report it.
@@ -37,7 +38,9 @@ public final class RecoveryPlanner {
         }
         Timeline timeline = selectTimeline(target);
         RecoveryPlan plan = requireOwnWal(selectBackup(target, timeline), timeline);
-        boolean beyondWal = target.time().filter(plan.archivedUntil().plusSeconds(1)::isBefore).isPresent()
+        boolean beyondWal = target.time()
+                        .filter(plan.archivedUntil().plusSeconds(1)::isBefore)
+                        .isPresent()
                 || target.lsn().filter(lsn -> !lsn.isBefore(plan.endLsn())).isPresent();
         if (plan.missingSegment().isPresent() && (beyondWal || target.replaysAllWal())) {
             throw new UnrecoverableTargetException(describeGap(plan) + " " + describeWindows());
@@ -131,7 +134,9 @@ public final class RecoveryPlanner {
         NavigableSet<Integer> ids = catalog.timelineIds();
         return ids.stream()
                 .filter(id -> id.equals(ids.last())
-                        || catalog.timeline(Objects.requireNonNull(ids.higher(id))).restoredAt().isPresent())
+                        || catalog.timeline(Objects.requireNonNull(ids.higher(id)))
+                                .restoredAt()
+                                .isPresent())
                 .map(catalog::timeline)
                 .toList();
     }
@@ -142,8 +147,11 @@ public final class RecoveryPlanner {
 
     private Backup selectBackup(RecoveryTarget target, Timeline timeline) throws UnrecoverableTargetException {
         List<Backup> candidates = backupsOn(timeline).stream()
-                .filter(backup -> target.time().filter(backup.recoverableFrom()::isAfter).isEmpty())
-                .filter(backup -> target.lsn().filter(lsn -> lsn.isBefore(backup.stopLsn())).isEmpty())
+                .filter(backup ->
+                        target.time().filter(backup.recoverableFrom()::isAfter).isEmpty())
+                .filter(backup -> target.lsn()
+                        .filter(lsn -> lsn.isBefore(backup.stopLsn()))
+                        .isEmpty())
                 .toList();
         if (target.backup().isPresent()) {
             String label = target.backup().get();
@@ -195,7 +203,9 @@ public final class RecoveryPlanner {
     private static Timeline ancestor(Timeline timeline, int id) {
         return new Timeline(
                 id,
-                timeline.lineage().stream().filter(start -> start.timeline() <= id).toList(),
+                timeline.lineage().stream()
+                        .filter(start -> start.timeline() <= id)
+                        .toList(),
                 Optional.empty());
     }
 
@@ -257,7 +267,8 @@ public final class RecoveryPlanner {
     private String describeWindows() {
         List<String> windows = windows().stream()
                 .map(window -> "%s to %s (LSN %s to %s, timeline %d)"
-                        .formatted(window.from(), window.until(), window.fromLsn(), window.untilLsn(), window.timeline()))
+                        .formatted(
+                                window.from(), window.until(), window.fromLsn(), window.untilLsn(), window.timeline()))
                 .toList();
         return windows.isEmpty()
                 ? "No point in time is recoverable."

@@ -4,11 +4,12 @@ import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.Optional;
-import jakarta.validation.constraints.Pattern;
 import java.util.stream.Stream;
+
 /**
  * The point to which a database is restored. At most one of {@code time}, {@code lsn}, {@code restorePoint} and
  * {@code snapshot} is set; without any, all archived WAL is replayed.
@@ -25,7 +26,10 @@ import java.util.stream.Stream;
 public record RecoveryTarget(
         Optional<Instant> time,
         Optional<Lsn> lsn,
-        Optional<@Size(min = 1, max = 63) @Pattern(regexp = "\\P{Cc}*", message = "must not contain control characters") String> restorePoint,
+        Optional<
+                        @Size(min = 1, max = 63)
+                        @Pattern(regexp = "\\P{Cc}*", message = "must not contain control characters") String>
+                restorePoint,
         Optional<@Pattern(regexp = DnsLabel.PATTERN, message = "must be the name of a snapshot") String> snapshot,
         Optional<@Pattern(regexp = "[0-9A-Z_-]{1,63}", message = "must be the label of a backup") String> backup,
         Optional<@Min(1) Integer> timeline)
@@ -36,7 +40,9 @@ public record RecoveryTarget(
 
     /** Returns why the fields contradict each other, or empty if they do not. */
     public Optional<String> conflict() {
-        long points = Stream.of(time, lsn, restorePoint, snapshot).filter(Optional::isPresent).count();
+        long points = Stream.of(time, lsn, restorePoint, snapshot)
+                .filter(Optional::isPresent)
+                .count();
         if (points > 1) {
             return Optional.of("must set at most one of time, lsn, restorePoint and snapshot");
         }

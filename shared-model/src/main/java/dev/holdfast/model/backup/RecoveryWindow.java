@@ -3,6 +3,7 @@ package dev.holdfast.model.backup;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
 import java.util.Optional;
+
 /**
  * A period to which a cluster can be restored, because a backup and all WAL after it are in the repository.
  *

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 /**
  * What retention deletes from a repository.
  *
@@ -30,9 +31,11 @@ public record RetentionPlan(List<Backup> expired, Backup continuousFrom) {
     public static RetentionPlan of(BackupCatalog catalog, BackupSettings settings) {
         List<Backup> backups = catalog.backups();
         Timeline newest = catalog.timeline(catalog.timelineIds().last());
-        Optional<Backup> current = backups.reversed().stream().filter(newest::descendsFrom).findFirst();
+        Optional<Backup> current =
+                backups.reversed().stream().filter(newest::descendsFrom).findFirst();
         List<Backup> fullBackups = backups.stream()
-                .filter(backup -> backup.type() == BackupType.FULL && backup.snapshot().isEmpty())
+                .filter(backup ->
+                        backup.type() == BackupType.FULL && backup.snapshot().isEmpty())
                 .toList();
         int surplus = fullBackups.size() - settings.retention().fullBackups();
         int firstKept = surplus < 0 || fullBackups.isEmpty() ? 0 : backups.indexOf(fullBackups.get(surplus));
@@ -44,18 +47,21 @@ public record RetentionPlan(List<Backup> expired, Backup continuousFrom) {
                         backups.subList(firstKept, backups.size()).stream(),
                         backups.stream().filter(backup -> backup.snapshot().isPresent()),
                         verified.stream(),
- current.stream())
+                        current.stream())
                 .flatMap(Function.identity())
                 .forEach(backup -> {
                     kept.add(backup.label());
                     kept.addAll(backup.dependsOn());
                 });
         int firstWithWal = Stream.concat(
-                        current.stream(), verified.filter(_ -> settings.schedule().verification().isPresent()).stream())
+                        current.stream(),
+                        verified.filter(_ -> settings.schedule().verification().isPresent()).stream())
                 .mapToInt(backups::indexOf)
                 .reduce(firstKept, Math::min);
         return new RetentionPlan(
-                backups.reversed().stream().filter(backup -> !kept.contains(backup.label())).toList(),
+                backups.reversed().stream()
+                        .filter(backup -> !kept.contains(backup.label()))
+                        .toList(),
                 backups.get(firstWithWal));
     }
 }

@@ -1,10 +1,12 @@
 package dev.holdfast.model.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
-import jakarta.validation.constraints.Pattern;
-import static java.util.Objects.requireNonNullElse;
+
 /**
  * A bucket of an S3-compatible object store, which must be reachable over TLS.
  *

@@ -4,6 +4,7 @@ import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * A timeline, as described by its history file (PostgreSQL manual, "Timelines").
  *

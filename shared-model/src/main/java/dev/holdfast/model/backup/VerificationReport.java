@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * The result of restoring a backup into a scratch instance and checking it.
  *

@@ -1,6 +1,7 @@
 package dev.holdfast.model.backup;
 
 import java.time.Instant;
+
 /**
  * Consecutive archived WAL segments of one timeline. A segment's number is its first LSN divided by the segment size.
  *

@@ -1,8 +1,8 @@
 package dev.holdfast.model.policy;
 
-import dev.holdfast.model.backup.BackupSettings;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.backup.BackupSettings;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -37,6 +37,7 @@ public record PostgresSettings(
                         @Pattern(regexp = PARAMETER_NAME_PATTERN, message = "must be a valid parameter name") String,
                         @NotNull @Size(max = MAX_VALUE_LENGTH) String>
                 parameters,
+
         Optional<@Valid BackupSettings> backup,
         Bootstrap bootstrap) {
 
@@ -94,7 +95,8 @@ public record PostgresSettings(
     /** Returns a copy with secrets masked. */
     public PostgresSettings withMaskedSecrets() {
         return with(failover.withMaskedSecrets())
-                .withBackup(backup.map(settings -> settings.withRepository(settings.repository().withMaskedSecrets())));
+                .withBackup(backup.map(settings ->
+                        settings.withRepository(settings.repository().withMaskedSecrets())));
     }
 
     /** Returns the declared parameters together with those that WAL archiving needs. */

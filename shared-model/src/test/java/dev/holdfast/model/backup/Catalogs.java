@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 /** Builds catalogs in which segment N is archived at minute N. */
 final class Catalogs {
 

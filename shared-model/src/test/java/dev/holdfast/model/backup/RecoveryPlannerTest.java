@@ -1,10 +1,5 @@
 package dev.holdfast.model.backup;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.holdfast.model.backup.Catalogs.backup;
 import static dev.holdfast.model.backup.Catalogs.minute;
 import static dev.holdfast.model.backup.Catalogs.planner;
@@ -12,7 +7,12 @@ import static dev.holdfast.model.backup.Catalogs.timeline;
 import static dev.holdfast.model.backup.Catalogs.wal;
 import static dev.holdfast.model.backup.Catalogs.within;
 import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecoveryPlannerTest {
@@ -28,8 +28,16 @@ class RecoveryPlannerTest {
     void selectsNewestBackupThatEndedBeforeTarget() throws Exception {
         assertThat(CONTINUOUS.plan(LATEST, false).backup().label()).isEqualTo("B");
         assertThat(CONTINUOUS.plan(at(minute(5)), false).backup().label()).isEqualTo("A");
-        assertThat(CONTINUOUS.plan(LATEST.withLsn(Optional.of(within(5))), false).backup().label()).isEqualTo("A");
-        assertThat(CONTINUOUS.plan(LATEST.withLsn(Optional.of(within(6))), false).backup().label()).isEqualTo("B");
+        assertThat(CONTINUOUS
+                        .plan(LATEST.withLsn(Optional.of(within(5))), false)
+                        .backup()
+                        .label())
+                .isEqualTo("A");
+        assertThat(CONTINUOUS
+                        .plan(LATEST.withLsn(Optional.of(within(6))), false)
+                        .backup()
+                        .label())
+                .isEqualTo("B");
     }
 
     /** pgBackRest 2.55.1 records the end of a backup in whole seconds. */
@@ -57,11 +65,15 @@ class RecoveryPlannerTest {
         assertThat(planner.windows())
                 .extracting(window -> window.missingSegment().orElseThrow())
                 .containsExactly("000000010000000000000004", "000000010000000000000008");
-        assertThatThrownBy(() -> planner.plan(LATEST, true)).hasMessageContaining("000000010000000000000008 is missing");
+        assertThatThrownBy(() -> planner.plan(LATEST, true))
+                .hasMessageContaining("000000010000000000000008 is missing");
         assertThatThrownBy(() -> planner.plan(at(minute(5)), true)).hasMessageContaining("000000010000000000000004");
         assertThat(planner.plan(at(minute(7)), false).lastSegment()).isEqualTo(7);
         assertThat(planner.findMissingWal(BACKUPS.getFirst())).hasSize(2);
-        assertThat(planner.findMissingWal(BACKUPS.getLast())).singleElement().asString().contains("08 is missing");
+        assertThat(planner.findMissingWal(BACKUPS.getLast()))
+                .singleElement()
+                .asString()
+                .contains("08 is missing");
     }
 
     @Test
@@ -69,7 +81,8 @@ class RecoveryPlannerTest {
         RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 5), wal(1, 7, 9)));
 
         assertThatThrownBy(() -> planner.plan(LATEST, false))
-                .hasMessageContaining("Backup B cannot be restored, because its own WAL segment 000000010000000000000006");
+                .hasMessageContaining(
+                        "Backup B cannot be restored, because its own WAL segment 000000010000000000000006");
     }
 
     @Test
@@ -86,7 +99,8 @@ class RecoveryPlannerTest {
 
     @Test
     void endsBeforeForkIfNewTimelineHasNoWalYet() throws Exception {
-        RecoveryPlan plan = planner(BACKUPS, List.of(wal(1, 1, 9)), timeline(Optional.empty(), 8)).plan(LATEST, false);
+        RecoveryPlan plan = planner(BACKUPS, List.of(wal(1, 1, 9)), timeline(Optional.empty(), 8))
+                .plan(LATEST, false);
 
         assertThat(plan.timeline().id()).isEqualTo(1);
         assertThat(plan.lastSegment()).isEqualTo(7);
@@ -96,7 +110,8 @@ class RecoveryPlannerTest {
     void historyFileProvesThatWalIsMissing() {
         RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 7)), timeline(Optional.empty(), 9));
 
-        assertThatThrownBy(() -> planner.plan(LATEST, false)).hasMessageContaining("000000010000000000000008 is missing");
+        assertThatThrownBy(() -> planner.plan(LATEST, false))
+                .hasMessageContaining("000000010000000000000008 is missing");
     }
 
     @Test
@@ -114,8 +129,8 @@ class RecoveryPlannerTest {
 
     @Test
     void followsHistoryWhoseSwitchPointsDecrease() throws Exception {
-        RecoveryPlanner planner = planner(
-                BACKUPS, List.of(wal(1, 1, 7), wal(2, 8, 9), wal(3, 4, 12)), timeline(Optional.empty(), 8, 4));
+        RecoveryPlanner planner =
+                planner(BACKUPS, List.of(wal(1, 1, 7), wal(2, 8, 9), wal(3, 4, 12)), timeline(Optional.empty(), 8, 4));
 
         RecoveryPlan plan = planner.plan(LATEST, false);
 
@@ -128,16 +143,20 @@ class RecoveryPlannerTest {
         RecoveryTarget target = LATEST.withRestorePoint(Optional.of("before"));
 
         assertThat(CONTINUOUS.plan(target, false).backup().label()).isEqualTo("A");
-        assertThat(planner(BACKUPS, List.of(wal(1, 2, 2), wal(1, 6, 9))).plan(target, false).backup().label())
+        assertThat(planner(BACKUPS, List.of(wal(1, 2, 2), wal(1, 6, 9)))
+                        .plan(target, false)
+                        .backup()
+                        .label())
                 .isEqualTo("B");
     }
 
     @Test
     void snapshotNeedsOnlyItsOwnWal() throws Exception {
-        RecoveryPlanner planner =
-                planner(List.of(backup("A", 1, 2).withSnapshot(Optional.of("v1"))), List.of(wal(1, 2, 3), wal(1, 8, 9)));
+        RecoveryPlanner planner = planner(
+                List.of(backup("A", 1, 2).withSnapshot(Optional.of("v1"))), List.of(wal(1, 2, 3), wal(1, 8, 9)));
 
-        assertThat(planner.plan(LATEST.withSnapshot(Optional.of("v1")), false).segmentNames()).hasSize(1);
+        assertThat(planner.plan(LATEST.withSnapshot(Optional.of("v1")), false).segmentNames())
+                .hasSize(1);
         assertThatThrownBy(() -> planner.plan(LATEST.withSnapshot(Optional.of("v2")), false))
                 .hasMessageContaining("no snapshot v2");
     }

@@ -1,17 +1,18 @@
 package dev.holdfast.model.backup;
 
-import java.util.List;
-import java.util.Optional;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.holdfast.model.backup.Catalogs.backup;
 import static dev.holdfast.model.backup.Catalogs.minute;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RetentionPlanTest {
 
     private static final Backup A = backup("A", 1, 2);
-    private static final Backup A1 = backup("A1", 1, 3).withType(BackupType.DIFFERENTIAL).withDependsOn(List.of("A"));
+    private static final Backup A1 =
+            backup("A1", 1, 3).withType(BackupType.DIFFERENTIAL).withDependsOn(List.of("A"));
     private static final Backup B = backup("B", 1, 4);
     private static final Backup C = backup("C", 1, 6);
 
@@ -41,8 +42,10 @@ class RetentionPlanTest {
         Backup verified = A1.withVerifiedAt(Optional.of(minute(3)));
 
         assertThat(plan(1, Optional.empty(), A, verified, B, C)).isEqualTo(new RetentionPlan(List.of(B), C));
-        assertThat(plan(1, Optional.of("@daily"), A, verified, B, C)).isEqualTo(new RetentionPlan(List.of(B), verified));
-        assertThat(plan(1, Optional.of("@daily"), A, verified, C.withVerifiedAt(Optional.of(minute(7)))).expired())
+        assertThat(plan(1, Optional.of("@daily"), A, verified, B, C))
+                .isEqualTo(new RetentionPlan(List.of(B), verified));
+        assertThat(plan(1, Optional.of("@daily"), A, verified, C.withVerifiedAt(Optional.of(minute(7))))
+                        .expired())
                 .containsExactly(verified, A);
     }
 
@@ -65,7 +68,8 @@ class RetentionPlanTest {
     void keepsOlderBackupThatWasVerifiedLast() {
         Backup older = A.withVerifiedAt(Optional.of(minute(9)));
 
-        assertThat(plan(1, Optional.empty(), older, B.withVerifiedAt(Optional.of(minute(5))), C).expired())
+        assertThat(plan(1, Optional.empty(), older, B.withVerifiedAt(Optional.of(minute(5))), C)
+                        .expired())
                 .extracting(Backup::label)
                 .containsExactly("B");
     }

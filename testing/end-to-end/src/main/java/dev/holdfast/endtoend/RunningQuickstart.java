@@ -128,7 +128,8 @@ public final class RunningQuickstart implements AutoCloseable {
                             .get("/api/v1/operations?cluster=db")
                             .path("items")
                             .valueStream()
-                            .filter(operation -> operation.path("type").asString().equals("BACKUP"))
+                            .filter(operation ->
+                                    operation.path("type").asString().equals("BACKUP"))
                             .anyMatch(operation -> operation.hasNonNull("endedAt")));
         } catch (ConditionTimeoutException e) {
             System.out.println("quickstart | " + e.getMessage());

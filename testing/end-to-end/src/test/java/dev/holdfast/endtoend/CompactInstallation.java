@@ -1,7 +1,5 @@
 package dev.holdfast.endtoend;
 
-import java.util.stream.Stream;
-import java.util.HashMap;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.quickstart.data.DataDirectory;
@@ -24,9 +22,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -47,7 +47,8 @@ final class CompactInstallation implements AutoCloseable {
     CompactInstallation(Path directory) throws IOException {
         ports = RunningQuickstart.freePorts();
         data = DataDirectory.open(directory);
-        secrets = Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
+        secrets =
+                Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
         control = new ControlApi("http://127.0.0.1:" + ports.gatewayControl(), secrets.get(Secrets.ADMIN));
     }
@@ -98,11 +99,16 @@ final class CompactInstallation implements AutoCloseable {
         List<Map<String, String>> nodes = new ArrayList<>();
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
             nodes.add(Map.of(
-                    "id", Layout.databaseNode(number),
-                    "region", "local",
-                    "zone", "a",
-                    "address", "127.0.0.1:" + ports.database(number),
-                    "agent", "127.0.0.1:" + ports.agent(number)));
+                    "id",
+                    Layout.databaseNode(number),
+                    "region",
+                    "local",
+                    "zone",
+                    "a",
+                    "address",
+                    "127.0.0.1:" + ports.database(number),
+                    "agent",
+                    "127.0.0.1:" + ports.agent(number)));
         }
         Map<String, Object> settings = new HashMap<>(postgresql);
         settings.put("listeners", Map.of("readWrite", ports.databaseReadWrite()));
@@ -165,8 +171,9 @@ final class CompactInstallation implements AutoCloseable {
             }
         }
         try {
-            control.eventsAfter(0, ".*").forEach(event -> System.out.println(
-                    event.path("type").asString() + " " + event.path("message").asString()));
+            control.eventsAfter(0, ".*")
+                    .forEach(event -> System.out.println(event.path("type").asString() + " "
+                            + event.path("message").asString()));
         } catch (IOException e) {
             System.out.println("The journal is unavailable: " + e);
         }

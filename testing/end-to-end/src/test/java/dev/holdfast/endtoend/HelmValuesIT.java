@@ -117,7 +117,8 @@ class HelmValuesIT {
         String plan = TEMPLATE + "--set networkPolicy.enabled=true,drPlans.lost.objectives.rto=1m"
                 + " --set 'drPlans.lost.steps[0].http.url=https://example.com'";
 
-        assertThat(SHELL.run(plan)).contains("dr-plans.lost.yaml", "- http://holdfast-failover.", "\"pg-db\",\"declare\"");
+        assertThat(SHELL.run(plan))
+                .contains("dr-plans.lost.yaml", "- http://holdfast-failover.", "\"pg-db\",\"declare\"");
         assertThat(SHELL.attempt(plan + " --set 'drPlans.lost.steps[0].http.authorization=secret'")
                         .errors())
                 .contains("drPlans.lost.steps[0].http.authorization");

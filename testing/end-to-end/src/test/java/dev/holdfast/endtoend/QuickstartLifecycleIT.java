@@ -117,9 +117,17 @@ class QuickstartLifecycleIT {
         await("the restore ends")
                 .atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> quickstart.control().get("/api/v1/restores").at("/items/0/endedAt").isString());
+                .until(() -> quickstart
+                        .control()
+                        .get("/api/v1/restores")
+                        .at("/items/0/endedAt")
+                        .isString());
         String restores = shell(lines.get(4));
-        assertThat(quickstart.control().get("/api/v1/restores").at("/items/0/state").asString())
+        assertThat(quickstart
+                        .control()
+                        .get("/api/v1/restores")
+                        .at("/items/0/state")
+                        .asString())
                 .as(restores)
                 .isEqualTo("SUCCEEDED");
         assertThat(shell(sql + lines.get(5))).endsWith("1000\n");

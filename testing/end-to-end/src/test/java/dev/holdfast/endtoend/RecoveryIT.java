@@ -1,24 +1,24 @@
 package dev.holdfast.endtoend;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.testing.BackupTools;
 import dev.holdfast.testing.S3Server;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +63,11 @@ class RecoveryIT {
     }
 
     private void recoverFromDirectory(Path binDir) throws Exception {
-        recover(binDir, Map.of("directory", Files.createDirectory(directory.resolve("repository")).toString()));
+        recover(
+                binDir,
+                Map.of(
+                        "directory",
+                        Files.createDirectory(directory.resolve("repository")).toString()));
     }
 
     private void recoverFromS3(Path binDir) throws Exception {
@@ -115,7 +119,8 @@ class RecoveryIT {
         append(installation, 21, 40);
         assertThat(installation.database().primaryNode()).isNotEqualTo(primary);
 
-        Instant earliest = Instant.parse(installation.control().get(BACKUPS).at("/windows/0/from").asString());
+        Instant earliest = Instant.parse(
+                installation.control().get(BACKUPS).at("/windows/0/from").asString());
         eventually("the recovery window has begun").until(() -> Instant.now().isAfter(earliest));
         Instant target = Instant.now();
         append(installation, 41, 60);
@@ -149,7 +154,9 @@ class RecoveryIT {
         awaitSuccess(installation, installation.control().post(BACKUPS + "/verifications", "{}"));
 
         JsonNode status = installation.control().get(BACKUPS);
-        assertThat(status.at("/lastVerification/reachedLsn").asString("")).as("%s", status).isNotEmpty();
+        assertThat(status.at("/lastVerification/reachedLsn").asString(""))
+                .as("%s", status)
+                .isNotEmpty();
         assertThat(status.path("problems")).isEmpty();
     }
 
@@ -174,7 +181,9 @@ class RecoveryIT {
         eventually("the archiving parameters are rolled out")
                 .until(
                         () -> installation.database().primary(),
-                        primary -> primary.at("/maintenanceTasks/rollout/stage").asString("").equals("DONE"));
+                        primary -> primary.at("/maintenanceTasks/rollout/stage")
+                                .asString("")
+                                .equals("DONE"));
         installation.database().awaitHealthy(TIMEOUT);
         eventually("the backups have no problem")
                 .until(
@@ -191,7 +200,8 @@ class RecoveryIT {
 
     private static void archiveCurrentSegment(CompactInstallation installation) throws IOException, SQLException {
         try (Connection connection = installation.connect()) {
-            String segment = query(connection, "SELECT pg_walfile_name(pg_switch_wal())").getFirst();
+            String segment =
+                    query(connection, "SELECT pg_walfile_name(pg_switch_wal())").getFirst();
             String lastArchived = "SELECT coalesce(last_archived_wal, '') FROM pg_stat_archiver";
             eventually("segment " + segment + " is archived")
                     .until(() -> query(connection, lastArchived).getFirst(), name -> name.compareTo(segment) >= 0);
@@ -200,11 +210,13 @@ class RecoveryIT {
 
     /** Asserts that the primary and both standbys have exactly the rows from 1 to {@code last}. */
     private static void assertLedgerEndsAt(CompactInstallation installation, int last) {
-        List<String> expected = IntStream.rangeClosed(1, last).mapToObj(Integer::toString).toList();
+        List<String> expected =
+                IntStream.rangeClosed(1, last).mapToObj(Integer::toString).toList();
         for (String node : DatabaseNodes.names()) {
             retry("the ledger on " + node + " ends at row " + last, Duration.ofSeconds(30), () -> {
                 try (Connection connection = installation.connect(node)) {
-                    assertThat(query(connection, "SELECT id FROM ledger ORDER BY id")).isEqualTo(expected);
+                    assertThat(query(connection, "SELECT id FROM ledger ORDER BY id"))
+                            .isEqualTo(expected);
                 }
             });
         }

@@ -50,7 +50,10 @@ class RegionalDeploymentIT {
         control = quickstart.control();
         deployments = new DeploymentControl(control);
         // A run in which the client itself falls behind is invalid, and also means that the machine is still busy.
-        await("the gateways keep up with the load").atMost(WARM_UP_TIMEOUT).ignoreException(IllegalStateException.class).until(this::keepsUpWithLoad);
+        await("the gateways keep up with the load")
+                .atMost(WARM_UP_TIMEOUT)
+                .ignoreException(IllegalStateException.class)
+                .until(this::keepsUpWithLoad);
     }
 
     /** Three gateways that are still compiling overload a small machine. A load also speeds up their compilation. */

@@ -1,5 +1,7 @@
 package dev.holdfast.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Assumptions;
+
 /** Finds the optional programs that backup tests need. A missing one skips the test, or fails it if {@code CI} is set. */
 public final class BackupTools {
 
@@ -16,7 +18,9 @@ public final class BackupTools {
 
     /** Returns pgBackRest from the {@code PATH}. */
     public static Path pgbackrest() {
-        return require(onPath("pgbackrest").findFirst(), "pgBackRest 2.55 or later; run apt-get install pgbackrest on Debian 13");
+        return require(
+                onPath("pgbackrest").findFirst(),
+                "pgBackRest 2.55 or later; run apt-get install pgbackrest on Debian 13");
     }
 
     /** Returns the SeaweedFS server from the {@code PATH}. */
@@ -28,7 +32,8 @@ public final class BackupTools {
     public static Path postgresBinDir(int major) {
         return require(
                 Stream.concat(Stream.of(Path.of("/usr/lib/postgresql/" + major + "/bin/postgres")), onPath("postgres"))
-                        .filter(program -> Files.isExecutable(program) && version(program).contains(") " + major + "."))
+                        .filter(program ->
+                                Files.isExecutable(program) && version(program).contains(") " + major + "."))
                         .findFirst()
                         .map(Path::getParent),
                 "PostgreSQL " + major + "; run micromamba install -c conda-forge postgresql=" + major);
@@ -41,7 +46,8 @@ public final class BackupTools {
     }
 
     private static String version(Path program) {
-        try (BufferedReader output = new ProcessBuilder(program.toString(), "--version").start().inputReader()) {
+        try (BufferedReader output =
+                new ProcessBuilder(program.toString(), "--version").start().inputReader()) {
             return String.valueOf(output.readLine());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

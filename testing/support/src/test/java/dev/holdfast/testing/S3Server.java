@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+
 /** SeaweedFS with one bucket, on a loopback port with a self-signed certificate. */
 public final class S3Server implements AutoCloseable {
 
@@ -29,13 +30,16 @@ public final class S3Server implements AutoCloseable {
     public static S3Server start(Path directory) throws IOException, InterruptedException {
         String weed = BackupTools.seaweedFs().toString();
         Files.createDirectories(directory);
-        run(directory, "openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost"
-                + " -addext subjectAltName=DNS:localhost,IP:127.0.0.1 -keyout key.pem -out certificate.pem");
+        run(
+                directory,
+                "openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost"
+                        + " -addext subjectAltName=DNS:localhost,IP:127.0.0.1 -keyout key.pem -out certificate.pem");
         Files.writeString(directory.resolve("s3.json"), """
                 {"identities": [{"name": "test", "actions": ["Admin", "Read", "List", "Write"],
                   "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}""".formatted(ACCESS_KEY, SECRET_KEY));
         int port = FreePort.find();
-        List<String> command = new ArrayList<>(List.of(weed, "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1"));
+        List<String> command =
+                new ArrayList<>(List.of(weed, "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1"));
         for (String service : List.of("master", "volume", "filer", "s3")) {
             command.add("-" + service + ".port=" + (service.equals("s3") ? port : FreePort.find()));
             command.add("-" + service + ".port.grpc=" + FreePort.find());
@@ -49,10 +53,12 @@ public final class S3Server implements AutoCloseable {
                 .start();
         S3Server server = new S3Server(process, port, Files.readString(directory.resolve("certificate.pem")));
         try {
-            run(directory, ("curl -fsS --retry 100 --retry-delay 1 --retry-all-errors --cacert certificate.pem -X PUT"
-                            + " --aws-sigv4 aws:amz:us-east-1:s3 -H x-amz-content-sha256:UNSIGNED-PAYLOAD -u %s:%s"
-                            + " https://127.0.0.1:%d/%s")
-                    .formatted(ACCESS_KEY, SECRET_KEY, port, BUCKET));
+            run(
+                    directory,
+                    ("curl -fsS --retry 100 --retry-delay 1 --retry-all-errors --cacert certificate.pem -X PUT"
+                                    + " --aws-sigv4 aws:amz:us-east-1:s3 -H x-amz-content-sha256:UNSIGNED-PAYLOAD -u %s:%s"
+                                    + " https://127.0.0.1:%d/%s")
+                            .formatted(ACCESS_KEY, SECRET_KEY, port, BUCKET));
             return server;
         } catch (IOException e) {
             server.close();

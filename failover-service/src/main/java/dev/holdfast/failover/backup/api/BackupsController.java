@@ -1,5 +1,7 @@
 package dev.holdfast.failover.backup.api;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.backup.BackupStatus;
@@ -9,9 +11,11 @@ import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.web.WriteRequest;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +27,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
-import static java.util.Objects.requireNonNullElse;
-import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.tags.Tag;
+
 /** Lists, takes and verifies the backups of a cluster. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}/backups", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -72,7 +74,8 @@ class BackupsController {
             @Valid @RequestBody(required = false) @Nullable BackupRequest body,
             WriteRequest write) {
         BackupRequest request = requireNonNullElse(body, new BackupRequest(BackupType.FULL));
-        return operations.start(write, request, view -> BackupOperations.backUp(view, id, request.type(), Optional.empty()));
+        return operations.start(
+                write, request, view -> BackupOperations.backUp(view, id, request.type(), Optional.empty()));
     }
 
     @PostMapping("/verifications")

@@ -13,14 +13,16 @@ import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.platform.web.WriteRequest;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import java.util.Optional;
 import java.util.function.Supplier;
-import jakarta.validation.constraints.Pattern;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -31,8 +33,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.tags.Tag;
+
 /** Lists, takes and deletes database snapshots: full backups that have a name and are exempt from retention. */
 @RestController
 @RequestMapping(path = "/api/v1/snapshots", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -62,10 +63,15 @@ class SnapshotsController {
     }
 
     @GetMapping
-    @Operation(operationId = "listSnapshots", summary = "List database snapshots", description = "Returns the oldest first.")
+    @Operation(
+            operationId = "listSnapshots",
+            summary = "List database snapshots",
+            description = "Returns the oldest first.")
     Page<Backup> snapshots(@RequestParam ClusterId cluster) {
         return new Page<>(
-                queries.catalog(cluster).backups().stream().filter(backup -> backup.snapshot().isPresent()).toList(),
+                queries.catalog(cluster).backups().stream()
+                        .filter(backup -> backup.snapshot().isPresent())
+                        .toList(),
                 Optional.empty());
     }
 

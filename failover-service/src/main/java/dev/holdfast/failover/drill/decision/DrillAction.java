@@ -3,6 +3,7 @@ package dev.holdfast.failover.drill.decision;
 import dev.holdfast.api.RoutingControlView;
 import dev.holdfast.failover.drplan.decision.StepAction;
 import dev.holdfast.failover.drplan.model.DrStep;
+
 /** The actions that drills add to those of their plan. */
 public sealed interface DrillAction extends StepAction {
 

@@ -14,10 +14,12 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.platform.store.operation.Operation;
 
 /** Turns a plan into the steps of a drill. The IDs of added steps contain a colon, which declared IDs cannot. */
 public final class DrillPlanner {

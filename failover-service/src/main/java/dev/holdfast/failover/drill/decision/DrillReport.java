@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * The progress or result of a drill. It is stored when the drill ends, and outlives the operation and the plan.
  *

@@ -1,11 +1,14 @@
 package dev.holdfast.failover.drill.decision;
 
+import dev.holdfast.failover.drill.decision.DrillReport.Measurement;
+import dev.holdfast.failover.drill.decision.DrillReport.State;
 import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.decision.PromotionStep;
 import dev.holdfast.failover.drplan.decision.RunStep;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
@@ -19,9 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import dev.holdfast.failover.drill.decision.DrillReport.Measurement;
-import dev.holdfast.failover.drill.decision.DrillReport.State;
-import dev.holdfast.platform.store.operation.Operation;
 
 /** Builds the report of a drill from its operation alone. */
 public final class DrillReporter {
@@ -105,8 +105,7 @@ public final class DrillReporter {
                 .max(Comparator.naturalOrder())
                 .map(end -> Duration.between(start.orElseThrow(), end));
         List<String> missing = ids(declared, step -> step.state() != StepState.SUCCEEDED || hadNoEffect(step));
-        boolean survived =
-                Objects.requireNonNull(steps.get(DrillPlanner.GUARD)).state() == StepState.SUCCEEDED;
+        boolean survived = Objects.requireNonNull(steps.get(DrillPlanner.GUARD)).state() == StepState.SUCCEEDED;
         return Measurement.of(
                 objective,
                 elapsed,

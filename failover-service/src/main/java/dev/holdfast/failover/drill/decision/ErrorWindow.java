@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * The responses that the gateways have counted during the last {@link #LENGTH}. Immutable.
  *

@@ -5,6 +5,7 @@ import dev.holdfast.failover.drplan.decision.RunSnapshot;
 import dev.holdfast.failover.drplan.decision.RunStep;
 import dev.holdfast.failover.drplan.model.DrillSettings;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 
 /** Runs alongside the steps of a live drill and during its hold. Its failure aborts the drill. */
 final class GuardStep extends RunStep {
@@ -78,7 +78,9 @@ final class GuardStep extends RunStep {
                         .or(this::clusterWithoutNodes)
                         .or(this::missingReports)
                         .flatMap(reason -> failed(reason)))
-                .or(() -> hasHoldEnded() ? succeeded("The drill was not aborted. " + window.describe()) : Optional.empty());
+                .or(() -> hasHoldEnded()
+                        ? succeeded("The drill was not aborted. " + window.describe())
+                        : Optional.empty());
     }
 
     private Optional<String> missingReports() {

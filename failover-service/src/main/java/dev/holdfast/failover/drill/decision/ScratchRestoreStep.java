@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 /** Runs a restore step in an isolated scratch instance, and stores what the verification has measured. */
 final class ScratchRestoreStep extends DeclaredStep {
 

@@ -15,6 +15,7 @@ import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
 import java.util.Optional;
+
 /** Undoes a routing control, evacuation or scale step of a live drill, unless someone has changed the result since. */
 final class UndoStep extends RunStep {
 

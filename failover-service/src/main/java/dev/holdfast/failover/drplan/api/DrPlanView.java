@@ -8,6 +8,7 @@ import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;
+
 /**
  * The API representation of a DR plan.
  *

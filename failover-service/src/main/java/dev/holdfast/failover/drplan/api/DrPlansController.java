@@ -25,9 +25,11 @@ import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -50,8 +52,6 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.tags.Tag;
 
 /** Declares, assesses and executes DR plans. */
 @RestController
@@ -193,7 +193,8 @@ class DrPlansController {
         Optional<String> reason = Optional.ofNullable(body).flatMap(ExecutionRequest::reason);
         return writes.execute(request, Optional.ofNullable(body), change -> {
             DrPlan plan = requirePlan(change, id, request);
-            if (plan.declaration().steps().stream().anyMatch(step -> step.acceptsDataLoss() || step.restore().isPresent())) {
+            if (plan.declaration().steps().stream()
+                    .anyMatch(step -> step.acceptsDataLoss() || step.restore().isPresent())) {
                 SafetyOverride.requireAllowed("a plan with a restore or allowDataLoss", reason);
             }
             OperationView started = OperationView.of(operations.start(

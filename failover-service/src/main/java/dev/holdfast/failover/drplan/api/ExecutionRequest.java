@@ -4,6 +4,7 @@ import dev.holdfast.api.VisibleText;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
+
 /**
  * A request to execute a DR plan.
  *

@@ -3,6 +3,7 @@ package dev.holdfast.failover.drplan.decision;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.operation.StepState;
 import java.util.Optional;
+
 /**
  * The latest result of a {@link PlanCall}.
  *

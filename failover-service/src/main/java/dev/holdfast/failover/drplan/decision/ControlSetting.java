@@ -7,6 +7,7 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;
+
 /**
  * The setting of a routing control.
  *

@@ -3,6 +3,7 @@ package dev.holdfast.failover.drplan.decision;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.time.Duration;
+
 /** A step that the plan declares, with its timeout and retries. */
 public abstract class DeclaredStep extends RunStep {
 

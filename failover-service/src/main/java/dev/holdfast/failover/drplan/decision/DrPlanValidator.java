@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 /** Validates a plan whose field-level constraints hold. */
 public final class DrPlanValidator {
 

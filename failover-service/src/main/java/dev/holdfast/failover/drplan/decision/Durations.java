@@ -1,6 +1,7 @@
 package dev.holdfast.failover.drplan.decision;
 
 import java.time.Duration;
+
 /** Formats durations for messages, in a form that declarations accept. */
 public final class Durations {
 

@@ -5,6 +5,7 @@ import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.RoutingControlId;
+
 /** The actions of the steps of a plan. */
 public sealed interface PlanAction extends StepAction {
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 /** The rules of the steps that a plan declares, when they are carried out. */
 public record PlanRules(RunSnapshot snapshot, Restores restores) implements OperationRules<PlanCall> {
 

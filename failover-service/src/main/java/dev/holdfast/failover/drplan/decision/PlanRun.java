@@ -19,6 +19,7 @@ import java.util.Optional;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+
 /**
  * The parameters of an operation that executes or drills a plan.
  *

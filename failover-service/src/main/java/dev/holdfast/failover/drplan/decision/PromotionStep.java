@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 /**
  * Switches or fails over a primary. Each attempt stores the cluster's epoch before it sends its request for that epoch,
  * so a repeated request is rejected as stale.

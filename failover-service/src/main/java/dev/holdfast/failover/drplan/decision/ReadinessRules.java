@@ -2,8 +2,12 @@ package dev.holdfast.failover.drplan.decision;
 
 import dev.holdfast.api.replication.ReplicationView;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
+import dev.holdfast.failover.drplan.model.DrPlanReadiness.Check;
+import dev.holdfast.failover.drplan.model.DrPlanReadiness.CheckType;
+import dev.holdfast.failover.drplan.model.DrPlanReadiness.Status;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.id.ClusterId;
@@ -11,6 +15,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
@@ -19,11 +24,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import dev.holdfast.failover.drplan.model.DrPlanReadiness.Check;
-import dev.holdfast.failover.drplan.model.DrPlanReadiness.CheckType;
-import dev.holdfast.failover.drplan.model.DrPlanReadiness.Status;
-import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 
 /** Judges the evidence on whether one step of a plan would succeed. */
 public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
@@ -202,7 +202,8 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
                 && cluster.nodes().stream().anyMatch(node -> node.region().equals(region))
                 && cluster.nodes().stream()
                         .filter(node -> !node.region().equals(region) && isOnAfterPlan(cluster, node))
-                        .noneMatch(node -> node.takesTraffic(cluster.cluster().settings(), cluster.healthOf(node.id())));
+                        .noneMatch(
+                                node -> node.takesTraffic(cluster.cluster().settings(), cluster.healthOf(node.id())));
     }
 
     private boolean isOnAfterPlan(ClusterSnapshot cluster, Node node) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.holdfast.model.id.ClusterId;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * The part of region-service's {@code RegionHealthView} that plans use.
  *

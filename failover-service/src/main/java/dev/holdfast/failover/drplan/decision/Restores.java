@@ -7,6 +7,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;
+
 /** Plans the child operations of restore steps. Pure; rejections are thrown as {@link ProblemException}. */
 public interface Restores {
 

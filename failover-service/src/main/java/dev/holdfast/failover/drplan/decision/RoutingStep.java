@@ -8,6 +8,7 @@ import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.Map;
 import java.util.Optional;
+
 /** Sets a routing control, after it has stored the setting and version that it replaces. */
 public final class RoutingStep extends DeclaredStep {
 

@@ -4,6 +4,7 @@ import dev.holdfast.platform.operation.StepGraph;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationId;
 import java.util.Map;
+
 /**
  * The inputs of one decision on an execution or a drill.
  *

@@ -5,6 +5,7 @@ import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.util.Optional;
+
 /** The rules that all steps of executions and drills share. */
 public abstract class RunStep implements StepHandler<PlanCall> {
 

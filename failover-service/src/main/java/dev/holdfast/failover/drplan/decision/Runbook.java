@@ -10,6 +10,7 @@ import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+
 /** Renders a plan as a Markdown runbook that is usable without Holdfast's help. It contains no secrets. */
 public final class Runbook {
 
@@ -85,14 +86,14 @@ public final class Runbook {
             }
             case HTTP -> "Call " + step.http().orElseThrow().url() + " and expect a 2xx status.";
             case WAIT -> "Wait " + Durations.format(step.delay().orElseThrow()) + ".";
-            case APPROVAL -> "Approval required: " + step.approval().orElseThrow().message();
+            case APPROVAL ->
+                "Approval required: " + step.approval().orElseThrow().message();
         };
     }
 
     private static Optional<String> manualRequest(DrStep step) {
         return switch (step.kind()) {
-            case SWITCHOVER, FAILOVER ->
-                step.promotion().map(promotion -> promotionRequest(step.kind(), promotion));
+            case SWITCHOVER, FAILOVER -> step.promotion().map(promotion -> promotionRequest(step.kind(), promotion));
             case EVACUATION ->
                 step.evacuation()
                         .map(evacuation -> request(
@@ -117,8 +118,7 @@ public final class Runbook {
                                         .orElse("`POST " + call.url() + "`")
                                 + (call.authorization().isPresent() ? ", and an `Authorization` header" : ""));
             case WAIT -> Optional.empty();
-            case APPROVAL ->
-                Optional.of(request("POST /api/v1/operations/ID/confirm", Map.of("step", step.id())));
+            case APPROVAL -> Optional.of(request("POST /api/v1/operations/ID/confirm", Map.of("step", step.id())));
         };
     }
 

@@ -6,6 +6,7 @@ import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.util.Map;
 import java.util.Optional;
+
 /** Stores the instance count of an application, changes it, and waits until that many nodes are healthy. */
 public final class ScaleStep extends DeclaredStep {
 

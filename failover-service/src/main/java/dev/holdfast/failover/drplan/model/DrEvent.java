@@ -1,6 +1,7 @@
 package dev.holdfast.failover.drplan.model;
 
 import dev.holdfast.model.journal.JournalEventType;
+
 /** The journal events of DR plans and drills, in addition to those of their operations. */
 public enum DrEvent implements JournalEventType {
     DR_PLAN_DECLARED,

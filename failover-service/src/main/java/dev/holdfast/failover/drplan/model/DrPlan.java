@@ -6,6 +6,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
 import java.util.List;
+
 /**
  * A stored DR plan, including its secrets.
  *

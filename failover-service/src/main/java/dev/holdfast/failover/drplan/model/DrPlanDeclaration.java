@@ -1,5 +1,7 @@
 package dev.holdfast.failover.drplan.model;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.hook.RestartHook;
 import jakarta.validation.Valid;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
-import static java.util.Objects.requireNonNullElse;
+
 /** The steps that recover from a disaster, and the objectives that they must meet. */
 public record DrPlanDeclaration(
         Optional<@Size(max = 1000) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
@@ -30,9 +32,14 @@ public record DrPlanDeclaration(
      * @param backupAge the age of the newest backup above which a restore step is at risk; default 48 h
      */
     public record Objectives(
-            @NotNull @DurationMin(seconds = 1) @DurationMax(days = 30) Duration rto,
-            @NotNull @DurationMin(millis = 0) @DurationMax(days = 30) Duration rpo,
-            @DurationMin(seconds = 1) @DurationMax(days = 366) Duration backupAge) {
+            @NotNull @DurationMin(seconds = 1) @DurationMax(days = 30)
+            Duration rto,
+
+            @NotNull @DurationMin(millis = 0) @DurationMax(days = 30)
+            Duration rpo,
+
+            @DurationMin(seconds = 1) @DurationMax(days = 366)
+            Duration backupAge) {
 
         public Objectives {
             backupAge = requireNonNullElse(backupAge, Duration.ofDays(2));

@@ -3,6 +3,7 @@ package dev.holdfast.failover.drplan.model;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.holdfast.model.id.DnsLabel;
+
 /** Identifies a DR plan. */
 public record DrPlanId(@JsonValue String value) {
 

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.drplan.model;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.backup.RecoveryTarget;
@@ -24,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
-import static java.util.Objects.requireNonNullElse;
+
 /**
  * One step of a DR plan. Exactly one of the fields from {@code switchover} to {@code approval} is set.
  *

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.drplan.model;
 
+import static java.util.Objects.requireNonNullElse;
+
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -9,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
-import static java.util.Objects.requireNonNullElse;
+
 /**
  * How a plan is drilled.
  *

@@ -3,6 +3,7 @@ package dev.holdfast.failover.drplan.model;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ResourceType;
 import java.util.List;
+
 /** The assessment with which the readiness of a plan last changed. */
 public record RecordedReadiness(DrPlanId plan, DrPlanReadiness readiness, Revision version) {
 

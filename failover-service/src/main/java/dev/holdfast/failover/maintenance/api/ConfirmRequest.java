@@ -1,7 +1,7 @@
 package dev.holdfast.failover.maintenance.api;
 
-import jakarta.validation.constraints.Size;
 import dev.holdfast.model.id.NodeId;
+import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,6 @@ package dev.holdfast.failover.maintenance.api;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import java.util.function.Function;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The API representation of an operation.
@@ -94,8 +94,9 @@ public record OperationView(
      */
     public static Page<OperationView> page(
             Optional<String> after, int limit, Function<Optional<Revision>, List<Operation>> query) {
-        List<OperationView> found =
-                query.apply(after.map(OperationView::parseRevision)).stream().map(OperationView::of).toList();
+        List<OperationView> found = query.apply(after.map(OperationView::parseRevision)).stream()
+                .map(OperationView::of)
+                .toList();
         if (found.size() <= limit) {
             return new Page<>(found, Optional.empty());
         }

@@ -6,7 +6,6 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.maintenance.decision.StepKind;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
@@ -25,7 +24,6 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +61,8 @@ class OperationsController {
             @RequestParam Optional<OperationState> state,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
-        return OperationView.page(after, limit, before -> store.read(view -> view.operations(cluster, state, before, limit + 1)));
+        return OperationView.page(
+                after, limit, before -> store.read(view -> view.operations(cluster, state, before, limit + 1)));
     }
 
     @GetMapping("/{id}")

@@ -1,17 +1,16 @@
 package dev.holdfast.failover.primary.api;
 
-import dev.holdfast.model.id.NodeId;
-import io.swagger.v3.oas.annotations.Parameter;
-import org.springframework.web.bind.annotation.RequestParam;
 import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
 import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -25,6 +24,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Handles requests to start, cancel, pause and resume failovers and switchovers. */

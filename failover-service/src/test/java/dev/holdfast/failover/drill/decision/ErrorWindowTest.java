@@ -1,5 +1,7 @@
 package dev.holdfast.failover.drill.decision;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
@@ -9,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class ErrorWindowTest {
 
     private static ErrorWindow sample(ErrorWindow window, int second, long responses, long errors) {

@@ -27,7 +27,7 @@ public enum UpstreamService {
             "parameters",
             "reload",
             "spares",
-"backups");
+            "backups");
 
     private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");
 

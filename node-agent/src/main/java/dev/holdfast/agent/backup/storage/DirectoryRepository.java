@@ -1,8 +1,5 @@
 package dev.holdfast.agent.backup.storage;
 
-import dev.holdfast.model.backup.WalRange;
-import java.nio.file.LinkOption;
-import java.nio.file.StandardOpenOption;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresBinaries;
@@ -17,6 +14,7 @@ import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.BufferedReader;
@@ -26,7 +24,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,15 +39,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
+
 /**
  * The repository for nodes without pgBackRest: full base backups and gzip-compressed WAL in a directory.
  *
@@ -133,7 +132,8 @@ final class DirectoryRepository implements Repository {
         for (String name : names(wal())) {
             Matcher segment = SEGMENT.matcher(name);
             if (segment.matches()) {
-                Instant archivedAt = Files.getLastModifiedTime(wal().resolve(name)).toInstant();
+                Instant archivedAt =
+                        Files.getLastModifiedTime(wal().resolve(name)).toInstant();
                 WalFiles.addSegment(ranges, segment.group(1), archivedAt, database.segmentSize());
             } else if (HISTORY.matcher(name).matches()) {
                 try (InputStream input = new GZIPInputStream(Files.newInputStream(wal().resolve(name)))) {
@@ -142,29 +142,32 @@ final class DirectoryRepository implements Repository {
             }
         }
         return new BackupCatalog(
-                Optional.of(database.systemIdentifier()),
-                database.segmentSize(),
-                backups,
-                ranges,
-                timelines);
+                Optional.of(database.systemIdentifier()), database.segmentSize(), backups, ranges, timelines);
     }
 
     @Override
     public void initialize() throws IOException, PostgresException, InterruptedException {
         if (!exists()) {
             binaries.runSystemCommand(
-                    List.of("mkdir", "-p", "-m", "700", wal().toString(), root.resolve("backups").toString()),
+                    List.of(
+                            "mkdir",
+                            "-p",
+                            "-m",
+                            "700",
+                            wal().toString(),
+                            root.resolve("backups").toString()),
                     local.timeouts().start());
             Database database = new Database(
-                    local.dataDirectory().readControlFile().systemIdentifier(), local.observe().segmentSize());
+                    local.dataDirectory().readControlFile().systemIdentifier(),
+                    local.observe().segmentSize());
             DurableFile.write(root.resolve("database.json"), MAPPER.writeValueAsString(database));
         }
     }
 
     @Override
     public String archiveScript() throws IOException {
-        return "wal=" + Shell.quote(wal().toString()) + "\nsystem=" + Shell.quote(database().systemIdentifier()) + "\n"
-                + ARCHIVE_SCRIPT;
+        return "wal=" + Shell.quote(wal().toString()) + "\nsystem="
+                + Shell.quote(database().systemIdentifier()) + "\n" + ARCHIVE_SCRIPT;
     }
 
     @Override
@@ -215,7 +218,9 @@ final class DirectoryRepository implements Repository {
             progress.report("Waiting for the backup's WAL to be archived");
             awaitWal(backup);
             DurableFile.write(directory.resolve("backup.json"), MAPPER.writeValueAsString(backup));
-            binaries.runSystemCommand(List.of("sync", "--file-system", directory.toString()), local.timeouts().copy());
+            binaries.runSystemCommand(
+                    List.of("sync", "--file-system", directory.toString()),
+                    local.timeouts().copy());
             DurableFile.rename(directory, directoryOf(label));
         } finally {
             FileTree.delete(directory); // It may have filled the disk.
@@ -223,7 +228,8 @@ final class DirectoryRepository implements Repository {
     }
 
     private void awaitWal(Backup backup) throws IOException, PostgresException, InterruptedException {
-        String last = WalDirectory.segmentName(backup.timeline(), backup.stopLsn().value() - 1, database().segmentSize());
+        String last = WalDirectory.segmentName(
+                backup.timeline(), backup.stopLsn().value() - 1, database().segmentSize());
         if (!local.poller().pollUntil(ARCHIVE_TIMEOUT, () -> Files.exists(wal().resolve(last + ".gz")))) {
             throw new PostgresException(
                     "WAL segment " + last + " was not archived within " + ARCHIVE_TIMEOUT.toMinutes() + " min");
@@ -239,7 +245,8 @@ final class DirectoryRepository implements Repository {
                 Path path = paths.next();
                 boolean isDirectory = Files.isDirectory(path);
                 size += isDirectory ? 0 : Files.size(path);
-                lines.write((isDirectory ? DIRECTORY : Checksums.of(path, ALGORITHM)) + " " + data.relativize(path) + "\n");
+                lines.write(
+                        (isDirectory ? DIRECTORY : Checksums.of(path, ALGORITHM)) + " " + data.relativize(path) + "\n");
             }
         }
         DurableFile.copyOwner(data, manifest);
@@ -266,17 +273,18 @@ final class DirectoryRepository implements Repository {
                 if (Files.notExists(file)) {
                     throw new PostgresException(damaged + fields[1] + " is missing");
                 }
-                Files.createFile(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Files.createFile(
+                        copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
                 DurableFile.copyOwner(target, copy);
-                try (OutputStream output = Files.newOutputStream(copy, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+                try (OutputStream output =
+                        Files.newOutputStream(copy, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
                     if (!Checksums.copy(file, output, ALGORITHM).equals(fields[0])) {
                         throw new PostgresException(damaged + "the checksum of " + fields[1] + " is wrong");
                     }
                 }
                 copied += Files.size(copy);
-                progress.report(
-                        "Copying files from backup " + backup.label(),
-                        Optional.of((int) (100 * copied / backup.databaseBytes())));
+                progress.report("Copying files from backup " + backup.label(), Optional.of((int)
+                        (100 * copied / backup.databaseBytes())));
             }
         }
         if (copied != backup.databaseBytes()) {
@@ -294,7 +302,8 @@ final class DirectoryRepository implements Repository {
         Path file = directoryOf(backup.label()).resolve("backup.json");
         Backup stored = read(file, Backup.class);
         Optional<String> text = Optional.of(value).filter(present -> !present.isEmpty());
-        Backup changed = name.equals(SNAPSHOT) ? stored.withSnapshot(text) : stored.withVerifiedAt(text.map(Instant::parse));
+        Backup changed =
+                name.equals(SNAPSHOT) ? stored.withSnapshot(text) : stored.withVerifiedAt(text.map(Instant::parse));
         DurableFile.write(file, MAPPER.writeValueAsString(changed));
     }
 
@@ -305,7 +314,9 @@ final class DirectoryRepository implements Repository {
         }
         deleteIncomplete();
         long size = catalog.segmentSize();
-        List<Backup> kept = catalog.backups().stream().filter(backup -> !plan.expired().contains(backup)).toList();
+        List<Backup> kept = catalog.backups().stream()
+                .filter(backup -> !plan.expired().contains(backup))
+                .toList();
         // After a restore, a newer backup can start at a lower LSN.
         long continuousFrom = kept.stream()
                 .dropWhile(backup -> !backup.equals(plan.continuousFrom()))
@@ -348,7 +359,9 @@ final class DirectoryRepository implements Repository {
 
     private static List<String> names(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.map(entry -> String.valueOf(entry.getFileName())).sorted().toList();
+            return entries.map(entry -> String.valueOf(entry.getFileName()))
+                    .sorted()
+                    .toList();
         }
     }
 

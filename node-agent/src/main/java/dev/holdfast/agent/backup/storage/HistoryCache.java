@@ -5,6 +5,7 @@ import dev.holdfast.model.backup.Timeline;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+
 /** Caches timeline history files, because fetching one starts a process. Thread-safe. */
 final class HistoryCache {
 

@@ -1,7 +1,5 @@
 package dev.holdfast.agent.backup.storage;
 
-import dev.holdfast.model.backup.WalRange;
-import java.util.concurrent.atomic.AtomicReference;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresBinaries;
@@ -18,6 +16,7 @@ import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.model.postgres.Digest;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
@@ -32,11 +31,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,6 +47,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
 /**
  * A pgBackRest repository whose stanza is named after the cluster. All options are passed in the environment, so no
  * configuration file of the host applies, and other users cannot read the secrets. See https://pgbackrest.org/command.html.
@@ -114,13 +114,18 @@ final class PgBackRestRepository implements Repository {
         long segmentSize = segmentSize(backups);
         List<WalRange> ranges = new ArrayList<>();
         Map<String, String> historyFiles = new TreeMap<>();
-        List<String> listing = List.of("repo-ls", "--recurse", "--sort=asc", "--output=json", "--log-level-console=error", archive);
+        List<String> listing =
+                List.of("repo-ls", "--recurse", "--sort=asc", "--output=json", "--log-level-console=error", archive);
         run(List.of(), listing, LISTING_TIMEOUT, entry -> {
             Matcher file = LISTED_FILE.matcher(entry);
             if (file.find()) {
                 Matcher segment = SEGMENT.matcher(file.group(1));
                 if (segment.matches()) {
-                    WalFiles.addSegment(ranges, segment.group(1), Instant.ofEpochSecond(Long.parseLong(file.group(2))), segmentSize);
+                    WalFiles.addSegment(
+                            ranges,
+                            segment.group(1),
+                            Instant.ofEpochSecond(Long.parseLong(file.group(2))),
+                            segmentSize);
                 } else if (HISTORY.matcher(file.group(1)).matches()) {
                     historyFiles.put(file.group(1), file.group());
                 }
@@ -160,7 +165,10 @@ final class PgBackRestRepository implements Repository {
 
     private String archivePath(JsonNode database) {
         return "archive/%s/%s-%s"
-                .formatted(location.cluster(), database.path("version").asString(), database.path("id").asString());
+                .formatted(
+                        location.cluster(),
+                        database.path("version").asString(),
+                        database.path("id").asString());
     }
 
     /** The repository does not state the size, but only one size maps each backup's first LSN to its first segment. */
@@ -169,14 +177,16 @@ final class PgBackRestRepository implements Repository {
                         LongStream.of(BackupCatalog.DEFAULT_SEGMENT_SIZE),
                         LongStream.iterate(1L << 20, size -> size <= 1L << 30, size -> size * 2))
                 .filter(size -> backups.stream()
-                        .allMatch(backup -> WalFiles.segmentNumber(backup.at("/archive/start").asString(), size)
+                        .allMatch(backup -> WalFiles.segmentNumber(
+                                        backup.at("/archive/start").asString(), size)
                                 == Lsn.parse(backup.at("/lsn/start").asString()).value() / size))
                 .findFirst()
                 .orElse(BackupCatalog.DEFAULT_SEGMENT_SIZE);
     }
 
     private static Backup toBackup(JsonNode backup) {
-        Function<String, Optional<String>> annotation = name -> backup.path("annotation").optional(name).map(JsonNode::asString);
+        Function<String, Optional<String>> annotation =
+                name -> backup.path("annotation").optional(name).map(JsonNode::asString);
         return new Backup(
                 backup.path("label").asString(),
                 switch (backup.path("type").asString()) {
@@ -186,7 +196,8 @@ final class PgBackRestRepository implements Repository {
                 },
                 Instant.ofEpochSecond(backup.at("/timestamp/start").asLong()),
                 Instant.ofEpochSecond(backup.at("/timestamp/stop").asLong()),
-                Math.toIntExact(WalDirectory.timelineOf(backup.at("/archive/start").asString())),
+                Math.toIntExact(
+                        WalDirectory.timelineOf(backup.at("/archive/start").asString())),
                 Lsn.parse(backup.at("/lsn/start").asString()),
                 Lsn.parse(backup.at("/lsn/stop").asString()),
                 backup.at("/info/size").asLong(),
@@ -209,14 +220,14 @@ final class PgBackRestRepository implements Repository {
     @Override
     public String archiveScript() throws IOException {
         // With a relative path, pgBackRest insists on the configured spelling of the working directory.
-        return exports(settings.data()) + "case $1 in /*) ;; *) set -- \"$PWD/$1\" ;; esac\n"
-                + Shell.quote(executable) + " --no-config archive-push \"$1\"\n";
+        return exports(settings.data()) + "case $1 in /*) ;; *) set -- \"$PWD/$1\" ;; esac\n" + Shell.quote(executable)
+                + " --no-config archive-push \"$1\"\n";
     }
 
     @Override
     public String restoreScript(Path data) throws IOException {
-        return exports(data) + "case $2 in /*) ;; *) set -- \"$1\" \"$PWD/$2\" ;; esac\n"
-                + Shell.quote(executable) + " --no-config archive-get \"$1\" \"$2\"\n";
+        return exports(data) + "case $2 in /*) ;; *) set -- \"$1\" \"$PWD/$2\" ;; esac\n" + Shell.quote(executable)
+                + " --no-config archive-get \"$1\" \"$2\"\n";
     }
 
     private String exports(Path data) throws IOException {
@@ -262,7 +273,8 @@ final class PgBackRestRepository implements Repository {
             List<String> damaged = findDamagedFiles(backup);
             throw damaged.isEmpty()
                     ? e
-                    : new PostgresException("Backup " + backup.label() + " is damaged: " + String.join("; ", damaged), e);
+                    : new PostgresException(
+                            "Backup " + backup.label() + " is damaged: " + String.join("; ", damaged), e);
         }
     }
 
@@ -310,7 +322,10 @@ final class PgBackRestRepository implements Repository {
                 .filter(backup -> !plan.expired().contains(backup))
                 .count();
         List<String> arguments = List.of(
-                "expire", keepAll, "--repo1-retention-archive-type=incr", "--repo1-retention-archive=" + backupsWithWal);
+                "expire",
+                keepAll,
+                "--repo1-retention-archive-type=incr",
+                "--repo1-retention-archive=" + backupsWithWal);
         run(List.of(), arguments, UNLIMITED, _ -> {});
     }
 
@@ -339,7 +354,8 @@ final class PgBackRestRepository implements Repository {
     }
 
     private JsonNode queryJson(String... arguments) throws IOException, PostgresException, InterruptedException {
-        String output = query(Stream.concat(Stream.of(arguments), Stream.of("--output=json")).toArray(String[]::new));
+        String output = query(
+                Stream.concat(Stream.of(arguments), Stream.of("--output=json")).toArray(String[]::new));
         try {
             return MAPPER.readTree(output);
         } catch (JacksonException e) {
@@ -362,22 +378,25 @@ final class PgBackRestRepository implements Repository {
         command.addAll(List.of(executable, "--no-config"));
         command.addAll(arguments);
         Map<String, String> environment = new HashMap<>(options(settings.data()));
-        environment.putAll(Map.of("PGHOST", "127.0.0.1", "PGPASSWORD", settings.credentials().password()));
+        environment.putAll(Map.of(
+                "PGHOST", "127.0.0.1", "PGPASSWORD", settings.credentials().password()));
         Pattern separator = arguments.contains("--recurse") ? LINE_OR_ENTRY : LINE;
         List<String> error = new CopyOnWriteArrayList<>();
-        Optional<Integer> exitCode = Program.run(binaries.withUserPrefix(command), environment, timeout, separator, line -> {
-            // An error continues on the following lines that have no prefix.
-            boolean hasPrefix = LOG_PREFIX.matcher(line).find();
-            if (error.size() < 10 && (hasPrefix ? line.contains("ERROR: ") : !error.isEmpty())) {
-                error.add(LOG_PREFIX.matcher(line).replaceFirst("").strip());
-            }
-            output.accept(line);
-        });
+        Optional<Integer> exitCode =
+                Program.run(binaries.withUserPrefix(command), environment, timeout, separator, line -> {
+                    // An error continues on the following lines that have no prefix.
+                    boolean hasPrefix = LOG_PREFIX.matcher(line).find();
+                    if (error.size() < 10 && (hasPrefix ? line.contains("ERROR: ") : !error.isEmpty())) {
+                        error.add(LOG_PREFIX.matcher(line).replaceFirst("").strip());
+                    }
+                    output.accept(line);
+                });
         if (exitCode.isEmpty()) {
             throw failure(arguments.getFirst(), "no result within " + timeout.toSeconds() + " s");
         }
         if (exitCode.get() != 0) {
-            throw failure(arguments.getFirst(), error.isEmpty() ? "exit code " + exitCode.get() : String.join(" ", error));
+            throw failure(
+                    arguments.getFirst(), error.isEmpty() ? "exit code " + exitCode.get() : String.join(" ", error));
         }
     }
 
@@ -385,8 +404,9 @@ final class PgBackRestRepository implements Repository {
         String text = output.replaceAll("\\s+", " ").strip();
         // Data that is decrypted with the wrong key is reported as malformed, and quoted.
         if (text.contains("CryptoError") || (text.contains("FormatError") && text.contains(".info"))) {
-            return new PostgresException("Cannot read the " + location + ": encryptionKey is wrong, missing or set for an"
-                    + " unencrypted repository, or the repository's info files are damaged");
+            return new PostgresException(
+                    "Cannot read the " + location + ": encryptionKey is wrong, missing or set for an"
+                            + " unencrypted repository, or the repository's info files are damaged");
         }
         return new PostgresException("pgbackrest " + command + " failed on the " + location + ": "
                 + VisibleText.sanitize(text, MAX_ERROR_LENGTH));

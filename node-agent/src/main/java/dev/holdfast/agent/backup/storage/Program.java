@@ -1,17 +1,16 @@
 package dev.holdfast.agent.backup.storage;
 
-import java.util.regex.Pattern;
-import java.util.Scanner;
 import dev.holdfast.agent.postgres.PostgresBinaries;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Scanner;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
 /** Runs a program as the user of PostgreSQL and streams its output. If the agent dies, the broken pipe ends it. */
 final class Program {
 
@@ -28,7 +27,11 @@ final class Program {
      * @return the exit code, or empty after the timeout
      */
     static Optional<Integer> run(
-            List<String> command, Map<String, String> environment, Duration timeout, Pattern separator, Consumer<String> output)
+            List<String> command,
+            Map<String, String> environment,
+            Duration timeout,
+            Pattern separator,
+            Consumer<String> output)
             throws IOException, InterruptedException {
         ProcessBuilder builder = PostgresBinaries.processBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(environment);

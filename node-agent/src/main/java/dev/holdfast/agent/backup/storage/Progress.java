@@ -1,6 +1,7 @@
 package dev.holdfast.agent.backup.storage;
 
 import java.util.Optional;
+
 /** Receives the progress of a long task. Must not block. */
 @FunctionalInterface
 public interface Progress {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** Opens repositories. An existing repository keeps its format; a new one uses pgBackRest if that is installed. */
 public final class Repositories {
 
@@ -63,7 +64,8 @@ public final class Repositories {
             return new PgBackRestRepository(pgbackrest, location, local.settings(), binaries, histories);
         }
         boolean hasStanza = directory
-                .filter(root -> Files.exists(root.resolve("backup").resolve(location.cluster().value())))
+                .filter(root -> Files.exists(
+                        root.resolve("backup").resolve(location.cluster().value())))
                 .isPresent();
         return basic.filter(_ -> !hasStanza)
                 .orElseThrow(() -> new PostgresException("S3, encryption and repositories that pgBackRest has written"

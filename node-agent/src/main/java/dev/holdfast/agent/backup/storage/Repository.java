@@ -8,6 +8,7 @@ import dev.holdfast.model.backup.RetentionPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+
 /** The backups and archived WAL of one cluster. An interrupt cancels any method, and leaves the repository usable. */
 public interface Repository {
 

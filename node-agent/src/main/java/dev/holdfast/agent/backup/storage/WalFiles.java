@@ -6,9 +6,8 @@ import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.WalRange;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
+
 /** Converts the files of a WAL archive to the entries of a catalog. */
 public final class WalFiles {
 
@@ -36,6 +35,8 @@ public final class WalFiles {
     static Timeline timeline(String fileName, String content) throws PostgresException {
         long id = WalDirectory.timelineOf(fileName);
         return new Timeline(
-                Math.toIntExact(id), TimelineHistory.parse(id, content).lineage(), TimelineHistory.restoredAt(id, content));
+                Math.toIntExact(id),
+                TimelineHistory.parse(id, content).lineage(),
+                TimelineHistory.restoredAt(id, content));
     }
 }

@@ -1,10 +1,9 @@
 package dev.holdfast.agent.postgres.clone;
 
-import dev.holdfast.model.postgres.Lsn;
-import java.util.function.IntConsumer;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +19,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * Copies a running server with the low-level backup API, for installations without {@code pg_basebackup}. Files are

@@ -114,7 +114,10 @@ public final class InPlaceRewind {
         // If anyone starts it while standby.signal is missing, its commits wait forever.
         ManagedSettings fenced = local.standbySettings(Optional.empty());
         local.configure(
-                settings.effectiveRestoreCommand().map(fenced::withRestoreCommand).orElse(fenced), false);
+                settings.effectiveRestoreCommand()
+                        .map(fenced::withRestoreCommand)
+                        .orElse(fenced),
+                false);
 
         if (settings.configuration()
                 .filter(directory -> !directory.equals(data.path()))

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+
 /**
  * A recovered database that waits next to the data directory. A marker inside it identifies the restore, and moves with
  * the data, so every step of the installation can be repeated after a crash.
@@ -99,9 +100,11 @@ public final class StagedRestore {
 
     private void prepare(Path copy, Instant now) throws IOException, PostgresException {
         EngineSettings settings = local.settings();
-        DataDirectory restored = new DataDirectory(copy, settings.configuration().orElse(copy));
+        DataDirectory restored =
+                new DataDirectory(copy, settings.configuration().orElse(copy));
         if (local.dataDirectory().exists()) {
-            restored.copyUserConfigurationFrom(local.unusableDataMarker().savedDirectory().orElse(settings.data()));
+            restored.copyUserConfigurationFrom(
+                    local.unusableDataMarker().savedDirectory().orElse(settings.data()));
         }
         for (String name : List.of("postgresql.conf", "pg_hba.conf", "pg_ident.conf")) {
             // The source may have kept its configuration outside the data directory.

@@ -1,9 +1,9 @@
 package dev.holdfast.agent.postgres.engine;
 
-import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.postgres.Lsn;
 import java.sql.Connection;
@@ -52,7 +52,8 @@ public final class ConsistencyCheckExecutor {
     }
 
     /** Runs the check and returns its single row as text. */
-    public static String execute(PostgresClient client, ConsistencyCheck check, Duration timeout) throws PostgresException {
+    public static String execute(PostgresClient client, ConsistencyCheck check, Duration timeout)
+            throws PostgresException {
         try (Connection connection = client.connect(check.database(), timeout.plus(SOCKET_TIMEOUT_MARGIN))) {
             connection.setReadOnly(true);
             connection.setAutoCommit(false);

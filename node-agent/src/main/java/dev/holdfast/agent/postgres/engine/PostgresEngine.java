@@ -1,7 +1,5 @@
 package dev.holdfast.agent.postgres.engine;
 
-import dev.holdfast.agent.postgres.clone.StagedRestore;
-import java.util.UUID;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.ControlFile;
@@ -13,6 +11,7 @@ import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
 import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
 import dev.holdfast.agent.postgres.clone.InPlaceRewind;
 import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
+import dev.holdfast.agent.postgres.clone.StagedRestore;
 import dev.holdfast.agent.postgres.config.DriftLog;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.process.GracefulShutdown;
@@ -53,6 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,7 +142,8 @@ public final class PostgresEngine {
         Optional<Path> retained = stagedRestore.install(job, clock.instant());
         startNewPrimary(parameters);
         return new ActionResult(
-                "running the restored database" + retained.map(path -> "; the old data is in " + path).orElse(""),
+                "running the restored database"
+                        + retained.map(path -> "; the old data is in " + path).orElse(""),
                 retained);
     }
 
@@ -408,7 +409,9 @@ public final class PostgresEngine {
         try {
             if (request.after().isPresent()) {
                 checks.awaitReplay(request.after().get(), request.timeout());
-                return CheckResponse.of(ConsistencyCheckExecutor.execute(local.sqlClient(), request.check(), request.timeout()), Optional.empty());
+                return CheckResponse.of(
+                        ConsistencyCheckExecutor.execute(local.sqlClient(), request.check(), request.timeout()),
+                        Optional.empty());
             }
             String result = ConsistencyCheckExecutor.execute(local.sqlClient(), request.check(), request.timeout());
             // Everything that the query saw precedes this marker in the WAL.

@@ -1,8 +1,5 @@
 package dev.holdfast.agent.postgres.process;
 
-import dev.holdfast.agent.postgres.config.DataDirectory;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.EngineSettings;
@@ -10,6 +7,7 @@ import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.ReplicationTls;
+import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.model.network.Endpoint;
 import java.io.IOException;
@@ -24,6 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
 /**
  * A temporary server on a restored copy of the data. It ignores the copy's own configuration, and cannot archive WAL,
  * replicate, or run background workers such as subscriptions and job schedulers. Not thread-safe.
@@ -102,13 +103,16 @@ public final class IsolatedServer implements AutoCloseable {
         Map<String, String> all = new TreeMap<>(parameters);
         // Startup fails if the source had more replication origins than this.
         all.put(
-                new DataDirectory(data(), data()).majorVersion() < 18 ? "max_replication_slots" : "max_active_replication_origins",
+                new DataDirectory(data(), data()).majorVersion() < 18
+                        ? "max_replication_slots"
+                        : "max_active_replication_origins",
                 "1000");
         all.put("hba_file", directory.resolve("pg_hba.conf").toString());
         all.put("ident_file", directory.resolve("pg_ident.conf").toString());
         all.forEach((name, value) -> content.append(name + " = " + ManagedSettings.quote(value) + "\n"));
         DurableFile.write(directory.resolve("postgresql.conf"), content.toString());
-        DurableFile.write(directory.resolve("pg_hba.conf"), "host all " + quotedRole() + " 127.0.0.1/32 scram-sha-256\n");
+        DurableFile.write(
+                directory.resolve("pg_hba.conf"), "host all " + quotedRole() + " 127.0.0.1/32 scram-sha-256\n");
         DurableFile.write(directory.resolve("pg_ident.conf"), "");
     }
 
@@ -139,7 +143,10 @@ public final class IsolatedServer implements AutoCloseable {
             if (pidFile.status().equals(Optional.of("ready"))) {
                 EngineSettings.Credentials credentials = settings.credentials();
                 return new PostgresClient(
-                        new Endpoint("127.0.0.1", port), credentials.username(), credentials.password(), ReplicationTls.DEFAULT);
+                        new Endpoint("127.0.0.1", port),
+                        credentials.username(),
+                        credentials.password(),
+                        ReplicationTls.DEFAULT);
             }
             monitor.check();
         }
@@ -201,7 +208,12 @@ public final class IsolatedServer implements AutoCloseable {
         if (postmaster.isPresent()) {
             // Unlike SIGKILL, an immediate shutdown releases the server's shared memory.
             Postmaster.signal("QUIT", postmaster.get().pid());
-            postmaster.get().onExit().completeOnTimeout(postmaster.get(), KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join().destroyForcibly();
+            postmaster
+                    .get()
+                    .onExit()
+                    .completeOnTimeout(postmaster.get(), KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .join()
+                    .destroyForcibly();
         }
         PostgresProcesses.list(data()).forEach(ProcessHandle::destroyForcibly);
     }
@@ -215,7 +227,11 @@ public final class IsolatedServer implements AutoCloseable {
 
     /** Returns the server's statement of where recovery stopped, or empty if it replayed all WAL. */
     public Optional<String> stopMessage() {
-        return STOP_MESSAGE.matcher(new ServerLog(logFile()).tail(STOP_MESSAGE_LINES)).results().map(MatchResult::group).findFirst();
+        return STOP_MESSAGE
+                .matcher(new ServerLog(logFile()).tail(STOP_MESSAGE_LINES))
+                .results()
+                .map(MatchResult::group)
+                .findFirst();
     }
 
     private String quotedRole() {

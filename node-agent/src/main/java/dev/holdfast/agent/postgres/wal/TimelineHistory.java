@@ -1,9 +1,9 @@
 package dev.holdfast.agent.postgres.wal;
 
-import java.time.Instant;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.Lsn;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

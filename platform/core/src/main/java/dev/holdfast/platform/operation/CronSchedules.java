@@ -2,9 +2,9 @@ package dev.holdfast.platform.operation;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.springframework.scheduling.support.CronExpression;
-import java.time.ZoneId;
 
 /** Parses the schedules that users declare. */
 public final class CronSchedules {

@@ -1,8 +1,8 @@
 package dev.holdfast.platform.operation;
 
 import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
 import java.time.Instant;
 
 /**

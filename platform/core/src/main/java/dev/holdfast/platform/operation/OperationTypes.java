@@ -3,6 +3,7 @@ package dev.holdfast.platform.operation;
 import dev.holdfast.platform.store.operation.Operation;
 import java.util.Map;
 import java.util.function.Function;
+
 /**
  * The operation types of one feature. A service declares one bean per feature and passes them all to its engine.
  *

@@ -1,7 +1,7 @@
 package dev.holdfast.platform.operation;
 
-import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;

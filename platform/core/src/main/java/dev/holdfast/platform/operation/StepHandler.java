@@ -1,9 +1,9 @@
 package dev.holdfast.platform.operation;
 
-import java.util.Map;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,5 +1,7 @@
 package dev.holdfast.platform.snapshot;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -16,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The durable state of the control plane at one revision, including secrets. It has no health, operations, leases,

@@ -4,18 +4,18 @@ import dev.holdfast.api.ControlPlaneSnapshots;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and writes snapshot files. A file is a JSON object with the fields {@code format}, {@code formatVersion} and

@@ -241,7 +241,8 @@ public final class ClusterStateReplica implements AutoCloseable {
         if (events.isEmpty()
                 || events.get().size() == MAX_INCREMENTAL_EVENTS
                 // The store was rolled back, or an import has skipped revisions.
-                || events.get().size() != view.revision().value() - current.revision().value()) {
+                || events.get().size()
+                        != view.revision().value() - current.revision().value()) {
             return readAll(view);
         }
         Set<ClusterId> changedClusters = new LinkedHashSet<>();

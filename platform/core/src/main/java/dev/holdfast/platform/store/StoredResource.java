@@ -1,11 +1,11 @@
 package dev.holdfast.platform.store;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import java.util.Optional;
-import static java.util.Objects.requireNonNull;
-
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -1,5 +1,9 @@
 package dev.holdfast.platform.store;
 
+import static dev.holdfast.model.StoreFixtures.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
@@ -8,9 +12,6 @@ import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.snapshot.SnapshotCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static dev.holdfast.model.StoreFixtures.entry;
 
 /** The store contract for exporting and importing the state. */
 abstract class ImportContract extends ResourceContract {
@@ -88,7 +89,9 @@ abstract class ImportContract extends ResourceContract {
 
         assertThat(revision()).isEqualTo(skipTo.next());
         assertThat(eventsAfter(before)).extracting(JournalEvent::revision).containsExactly(before.next(), revision());
-        assertThat(eventsAfter(before.next())).extracting(JournalEvent::revision).containsExactly(revision());
+        assertThat(eventsAfter(before.next()))
+                .extracting(JournalEvent::revision)
+                .containsExactly(revision());
         // A position in the gap belongs to the journal of another store.
         assertThat(find(view -> view.eventsAfter(new Revision(before.value() + 100), 10)))
                 .isEmpty();

@@ -38,8 +38,7 @@ abstract class ResourceContract extends RoutingControlContract {
     private static final ResourceType<Item> ITEM = type("item");
     static final ResourceType<Item> CLUSTER_ITEM =
             type("cluster-item").ownedByCluster(item -> new ClusterId(item.group()));
-    static final ResourceType<Item> REGION_ITEM =
-            type("region-item").ownedByRegion(item -> new RegionId(item.group()));
+    static final ResourceType<Item> REGION_ITEM = type("region-item").ownedByRegion(item -> new RegionId(item.group()));
     static final ResourceType<Item> CHILD =
             type("child").ownedBy(CLUSTER_ITEM, item -> List.of(item.group(), item.number()));
 

@@ -1,15 +1,15 @@
 package dev.holdfast.region.deployment.api;
 
-import dev.holdfast.api.ApplicationScale;
-import dev.holdfast.model.id.RegionId;
 import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
 import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
+import dev.holdfast.api.ApplicationScale;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;

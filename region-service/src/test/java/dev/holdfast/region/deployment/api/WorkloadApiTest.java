@@ -264,7 +264,8 @@ class WorkloadApiTest extends ApiTest {
 
         assertThat(body(get("/api/v1/applications/shop"))).contains("\"nodes\":5");
         assertThat(put(scale, "{\"nodes\": 6}").header("If-Match", before)).hasStatus(412);
-        assertThat(put("/api/v1/applications/shop/regions/us/scale", "{\"nodes\": 1}")).hasStatus(404);
+        assertThat(put("/api/v1/applications/shop/regions/us/scale", "{\"nodes\": 1}"))
+                .hasStatus(404);
 
         expectSuccess(put("/api/v1/applications/shop", """
                 {"regions": {"eu": {"nodes": 2, "scaling": {"max": 4, "nodeRate": 100}}}}"""));

@@ -1,8 +1,8 @@
 package dev.holdfast.platform.store.operation;
 
-import java.util.HashMap;
 import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

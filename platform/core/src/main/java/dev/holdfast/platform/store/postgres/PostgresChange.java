@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.ObserverId;
@@ -26,6 +25,7 @@ import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.platform.store.operation.Operation;
 import java.sql.ResultSet;
 import java.sql.SQLTimeoutException;

@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -22,6 +21,7 @@ import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;

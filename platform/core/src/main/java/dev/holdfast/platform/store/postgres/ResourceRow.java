@@ -1,11 +1,10 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.id.Revision;
-import dev.holdfast.platform.store.StoredResource;
-import tools.jackson.databind.JsonNode;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ResourceType;
+import dev.holdfast.platform.store.StoredResource;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -20,6 +19,7 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
+import tools.jackson.databind.JsonNode;
 
 @Entity
 @Table(name = "resource")

@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store.memory;
 
-import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -26,6 +25,7 @@ import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.platform.store.operation.Operation;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,6 @@ import tools.jackson.core.type.TypeReference;
 
 /** A transaction on a private copy of the in-memory tables. Enforces the same constraints as the real store. */
 final class MemoryChange extends MemoryView implements StateChange {
-
 
     private final Revision before;
 

@@ -1,12 +1,8 @@
 package dev.holdfast.platform.store.memory;
 
-import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.platform.store.StoredResource;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -29,6 +25,7 @@ import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -37,10 +34,13 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A view of the in-memory tables, valid until {@link #close}. */
 class MemoryView implements StateView, AutoCloseable {
@@ -184,8 +184,7 @@ class MemoryView implements StateView, AutoCloseable {
 
     @Override
     public <T> Optional<T> resource(ResourceType<T> type, Object... key) {
-        return Optional.ofNullable(tables().resources.get(type.id(key)))
-                .map(stored -> toResource(type, stored));
+        return Optional.ofNullable(tables().resources.get(type.id(key))).map(stored -> toResource(type, stored));
     }
 
     @Override
@@ -271,7 +270,8 @@ class MemoryView implements StateView, AutoCloseable {
                 .limit(limit)
                 .toList();
         boolean complete = !events.isEmpty()
-                && (events.getFirst().revision().equals(known.next()) || tables().journal.containsKey(known));
+                && (events.getFirst().revision().equals(known.next())
+                        || tables().journal.containsKey(known));
         return complete ? Optional.of(events) : Optional.empty();
     }
 
