@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +65,7 @@ final class BackupJobs implements AutoCloseable {
         synchronized (this) {
             job = jobs.get(id);
             if (job == null || job.kind != Void.class) {
-                List<Job> running = Stream.ofNullable(job).toList();
+                List<Job> running = job == null ? List.of() : List.of(job);
                 running.forEach(other -> other.cancel("Canceled."));
                 job = start(id, Void.class, running, _ -> {
                     runner.discard(id);

@@ -126,7 +126,7 @@ final class DirectoryRepository implements Repository {
                 backups.add(read(directoryOf(label).resolve("backup.json"), Backup.class));
             }
         }
-        backups.sort(Comparator.comparing(Backup::timeline).thenComparing(Backup::startLsn));
+        backups.sort(Comparator.comparingInt(Backup::timeline).thenComparing(Backup::startLsn));
         List<WalRange> ranges = new ArrayList<>();
         List<Timeline> timelines = new ArrayList<>();
         for (String name : names(wal())) {

@@ -159,7 +159,7 @@ final class PgBackRestRepository implements Repository {
     private static JsonNode currentDatabase(JsonNode stanza) {
         return stanza.path("db")
                 .valueStream()
-                .max(Comparator.comparing(database -> database.path("id").asInt()))
+                .max(Comparator.comparingInt(database -> database.path("id").asInt()))
                 .orElseThrow();
     }
 
