@@ -15,7 +15,7 @@ import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
-import dev.holdfast.region.evacuation.decision.EvacuationAction;
+import dev.holdfast.region.evacuation.decision.EvacuationCommand;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.evacuation.model.EvacuationPlan;
@@ -78,7 +78,7 @@ class ImportedWorkTest {
 
         assertThat(pause(RegionResources.EVACUATION, moving))
                 .isPresent()
-                .isEqualTo(EvacuationAction.PAUSE.apply(moving, "imported", Instant.EPOCH));
+                .isEqualTo(EvacuationCommand.PAUSE.apply(moving, "imported", Instant.EPOCH));
         assertThat(pause(RegionResources.EVACUATION, moving.withPhase(Evacuation.Phase.ENDED)))
                 .isEmpty();
     }

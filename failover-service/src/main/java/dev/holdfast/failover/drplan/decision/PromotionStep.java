@@ -167,7 +167,7 @@ public final class PromotionStep extends DeclaredStep {
                 .filter(node -> !node.id().equals(current.primaryState().primary()) && isCandidate(view, node))
                 .min(Comparator.comparing((Node node) ->
                                 !current.primaryState().guaranteed().standbys().contains(node.id()))
-                        .thenComparing(node -> -node.failover().priority()))
+                        .thenComparingInt(node -> -node.failover().priority()))
                 .map(Node::id);
     }
 
