@@ -206,7 +206,8 @@ class BackupFaultsOnPostgresIT {
                     new byte[Math.toIntExact(Files.getFileStore(repository()).getUsableSpace() - (1 << 20))]);
             node.insert(1, 10);
 
-            assertThat(node.fail(location, FULL)).contains("No space left on device");
+            assertThat(node.fail(location, FULL)).containsAnyOf("No space left on device", "may be full");
+            assertThat(Files.getFileStore(repository()).getUsableSpace()).as("free after the failure").isGreaterThan(500_000);
 
             Files.delete(filler);
             assertThat(node.api().catalog(location).backups()).containsExactly(backup);

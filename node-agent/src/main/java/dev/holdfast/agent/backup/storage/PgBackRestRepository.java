@@ -57,6 +57,7 @@ final class PgBackRestRepository implements Repository {
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{16}/([0-9A-F]{24})-[0-9a-f]{40}(\\.\\w+)?");
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
+    private static final Pattern LABEL = Pattern.compile("\\d{8}-\\d{6}F(_\\d{8}-\\d{6}[DI])?");
     private static final Pattern LINE = Pattern.compile("\n");
 
     /** A listing is a single line of JSON, with an entry for each of possibly millions of segments. */
@@ -252,8 +253,32 @@ final class PgBackRestRepository implements Repository {
                 "--no-resume",
                 "--archive-timeout=600"));
         annotations.forEach((name, value) -> arguments.add("--annotation=" + name + "=" + value));
-        // The primary's clients take precedence.
-        transfer(List.of("nice"), arguments, "Copying files to the repository", progress);
+        try {
+            // The primary's clients take precedence.
+            transfer(List.of("nice"), arguments, "Copying files to the repository", progress);
+        } catch (PostgresException failure) {
+            try {
+                deleteIncomplete();
+            } catch (PostgresException e) {
+                failure.addSuppressed(e);
+            }
+            throw failure;
+        }
+    }
+
+    /** pgBackRest keeps a failed backup until the next one. If it has filled the repository, it blocks WAL archiving. */
+    private void deleteIncomplete() throws IOException, PostgresException, InterruptedException {
+        String newest = info().path("backup")
+                .valueStream()
+                .map(backup -> backup.path("label").asString())
+                .max(Comparator.naturalOrder())
+                .orElse("");
+        String directory = "backup/" + location.cluster();
+        for (String name : query("repo-ls", directory).lines().toList()) {
+            if (LABEL.matcher(name).matches() && name.compareTo(newest) > 0) {
+                run(List.of(), List.of("repo-rm", "--recurse", directory + "/" + name), UNLIMITED, _ -> {});
+            }
+        }
     }
 
     @Override
@@ -359,7 +384,8 @@ final class PgBackRestRepository implements Repository {
         try {
             return MAPPER.readTree(output);
         } catch (JacksonException e) {
-            throw new PostgresException("pgbackrest " + arguments[0] + " printed invalid JSON: " + e.getMessage(), e);
+            // With a wrong key, pgBackRest 2.55.1 quotes the decrypted bytes without escaping them.
+            throw failure(arguments[0], "invalid JSON: " + output);
         }
     }
 
@@ -408,7 +434,9 @@ final class PgBackRestRepository implements Repository {
                     "Cannot read the " + location + ": encryptionKey is wrong, missing or set for an"
                             + " unencrypted repository, or the repository's info files are damaged");
         }
-        return new PostgresException("pgbackrest " + command + " failed on the " + location + ": "
+        // After a partial write to a full disk, pgBackRest 2.55.1 reports the error number of an earlier call.
+        String hint = text.contains("unable to write") ? ", whose disk or this node's may be full" : "";
+        return new PostgresException("pgbackrest " + command + " failed on the " + location + hint + ": "
                 + VisibleText.sanitize(text, MAX_ERROR_LENGTH));
     }
 
