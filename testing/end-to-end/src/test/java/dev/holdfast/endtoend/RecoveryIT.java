@@ -110,7 +110,7 @@ class RecoveryIT {
     private static Instant writeLedgerAcrossFailover(CompactInstallation installation) throws Exception {
         log("waiting for the first backup");
         awaitProtected(installation);
-        execute(installation, "CREATE TABLE IF NOT EXISTS ledger (id integer PRIMARY KEY)");
+        execute(installation, "CREATE TABLE IF NOT EXISTS public.ledger (id integer PRIMARY KEY)");
         append(installation, 1, 20);
 
         String primary = installation.database().primaryNode();
@@ -133,7 +133,7 @@ class RecoveryIT {
         append(installation, 41, 50);
         Instant target = Instant.now();
         append(installation, 51, 55);
-        execute(installation, "DROP TABLE IF EXISTS ledger");
+        execute(installation, "DROP TABLE IF EXISTS public.ledger");
 
         restore(installation, Map.of("cluster", "db", "confirm", "db", "target", Map.of("time", target.toString())));
 
@@ -194,7 +194,7 @@ class RecoveryIT {
     /** Commits each row separately. A row whose commit had an unknown outcome is written again. */
     private static void append(CompactInstallation installation, int first, int last) {
         for (int id = first; id <= last; id++) {
-            execute(installation, "INSERT INTO ledger VALUES (" + id + ") ON CONFLICT DO NOTHING");
+            execute(installation, "INSERT INTO public.ledger VALUES (" + id + ") ON CONFLICT DO NOTHING");
         }
     }
 
@@ -215,7 +215,7 @@ class RecoveryIT {
         for (String node : DatabaseNodes.names()) {
             retry("the ledger on " + node + " ends at row " + last, Duration.ofSeconds(30), () -> {
                 try (Connection connection = installation.connect(node)) {
-                    assertThat(query(connection, "SELECT id FROM ledger ORDER BY id"))
+                    assertThat(query(connection, "SELECT id FROM public.ledger ORDER BY id"))
                             .isEqualTo(expected);
                 }
             });
