@@ -207,7 +207,9 @@ class BackupFaultsOnPostgresIT {
             node.insert(1, 10);
 
             assertThat(node.fail(location, FULL)).containsAnyOf("No space left on device", "may be full");
-            assertThat(Files.getFileStore(repository()).getUsableSpace()).as("free after the failure").isGreaterThan(500_000);
+            assertThat(Files.getFileStore(repository()).getUsableSpace())
+                    .as("free after the failure")
+                    .isGreaterThan(500_000);
 
             Files.delete(filler);
             assertThat(node.api().catalog(location).backups()).containsExactly(backup);
