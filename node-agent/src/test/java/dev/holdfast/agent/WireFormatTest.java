@@ -34,7 +34,8 @@ class WireFormatTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{\"type\":\"CREATE\"}",
+                "{\"type\":\"CREATE\",\"parameters\":{\"archive_mode\":\"on\"}}",
+                "{\"type\":\"RESTORE\",\"job\":\"00000000-0000-0000-0000-000000000001\",\"parameters\":{}}",
                 "{\"type\":\"DETACH\",\"synchronous\":{\"required\":1,\"standbys\":[\"db-2\"]}}",
                 "{\"type\":\"PREPARE\",\"synchronous\":{\"required\":1,\"standbys\":[\"db-2\"]}}",
                 "{\"type\":\"PROMOTE\",\"synchronous\":{\"required\":1,\"standbys\":[\"db-2\"]}}",
