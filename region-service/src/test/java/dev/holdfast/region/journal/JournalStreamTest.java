@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -33,6 +34,7 @@ import org.springframework.test.annotation.DirtiesContext;
         properties = {"holdfast.region.journal.heartbeat=100ms", "holdfast.region.journal.max-streams=2"})
 @WithInMemoryStore
 @DirtiesContext
+@Timeout(60)
 class JournalStreamTest {
 
     private static final Duration DAY = Duration.ofDays(1);
