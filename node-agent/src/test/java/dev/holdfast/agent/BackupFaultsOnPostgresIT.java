@@ -246,7 +246,7 @@ class BackupFaultsOnPostgresIT {
                             "accessKeyId", "id",
                             "secretAccessKey", "secret")));
             assertThat(node.api().configureArchive(unreachable).error().orElseThrow())
-                    .contains("Connection refused");
+                    .contains("is reachable from node");
 
             node.agent.sql("SELECT pg_switch_wal() FROM pg_current_xact_id()");
             await().until(() -> node.agent

@@ -391,7 +391,7 @@ final class PgBackRestRepository implements Repository {
 
     private String query(String... arguments) throws IOException, PostgresException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(arguments));
-        // Failed requests are retried until this timeout, which must expire first to yield the cause.
+        // Each failed request is retried until this timeout, which is a minute by default.
         all.addAll(List.of("--io-timeout=5", "--log-level-console=error"));
         StringBuilder output = new StringBuilder();
         run(List.of(), all, QUERY_TIMEOUT, line -> output.append(line).append('\n'));
@@ -418,7 +418,8 @@ final class PgBackRestRepository implements Repository {
                     output.accept(line);
                 });
         if (exitCode.isEmpty()) {
-            throw failure(arguments.getFirst(), "no result within " + timeout.toSeconds() + " s");
+            String advice = " s; check that the repository is reachable from node " + settings.node();
+            throw failure(arguments.getFirst(), "no result within " + timeout.toSeconds() + advice);
         }
         if (exitCode.get() != 0) {
             throw failure(
