@@ -397,6 +397,54 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
+  /api/v1/applications/{id}/resume:
+    post:
+      tags:
+      - "Applications"
+      summary: "Resume an application"
+      description: "Ends the pause that follows the import of a control-plane snapshot. The application returns to the release and the instance counts in the snapshot. Starting a deployment also ends the pause."
+      operationId: "resumeApplication"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Application ID."
+        example: "shop"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "The application"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApplicationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
   /api/v1/clusters:
     get:
       tags:
@@ -3722,6 +3770,7 @@ paths:
               - "HOST_DECLARED"
               - "HOST_DELETED"
               - "APPLICATION_DECLARED"
+              - "APPLICATION_RESUMED"
               - "APPLICATION_DELETED"
               - "DEPLOYMENT_STARTED"
               - "DEPLOYMENT_CHANGED"
@@ -3916,6 +3965,7 @@ paths:
               - "HOST_DECLARED"
               - "HOST_DELETED"
               - "APPLICATION_DECLARED"
+              - "APPLICATION_RESUMED"
               - "APPLICATION_DELETED"
               - "DEPLOYMENT_STARTED"
               - "DEPLOYMENT_CHANGED"
@@ -6707,6 +6757,9 @@ components:
         declaration:
           $ref: "#/components/schemas/ApplicationSettings"
           description: "Declared settings."
+        paused:
+          type: "string"
+          description: "Why Holdfast leaves the instances and pods as they are. Absent unless the application is paused."
         deployment:
           type: "string"
           example: "shop-1"
@@ -8346,6 +8399,7 @@ components:
           type: "string"
           enum:
           - "STALE_RECORD"
+          - "RESTORE_IN_PROGRESS"
           - "FAILOVER_IN_PROGRESS"
           - "PAUSED"
           - "NO_OBSERVER_QUORUM"
@@ -9263,6 +9317,7 @@ components:
             - "HOST_DECLARED"
             - "HOST_DELETED"
             - "APPLICATION_DECLARED"
+            - "APPLICATION_RESUMED"
             - "APPLICATION_DELETED"
             - "DEPLOYMENT_STARTED"
             - "DEPLOYMENT_CHANGED"

@@ -80,6 +80,7 @@ ApplicationSettingsRegionSettings:
 ApplicationView:
   id: Application ID, which is also the ID of its cluster.
   declaration: Declared settings.
+  paused: Why Holdfast leaves the instances and pods as they are. Absent unless the application is paused.
   deployment: ID of the latest deployment. Absent before the first.
   instances: Running and pending instances on hosts.
   pods: Running and pending pod sets in Kubernetes.

@@ -10,6 +10,8 @@ import dev.holdfast.platform.snapshot.UnfinishedWork;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.region.deployment.decision.DeploymentAction;
+import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Release;
@@ -20,6 +22,7 @@ import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.evacuation.model.EvacuationPlan;
 import dev.holdfast.region.store.RegionResources;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,18 @@ import tools.jackson.databind.json.JsonMapper;
 class ImportedWorkTest {
 
     private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+
+    @Test
+    void pausesEveryApplication() {
+        Application application = new Application(
+                new ClusterId("shop"),
+                new ApplicationSettings(Map.of(), RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
+                new Revision(3));
+
+        assertThat(pause(RegionResources.APPLICATION, application))
+                .contains(new Application(
+                        application.cluster(), application.settings(), Optional.of("imported"), application.version()));
+    }
 
     @Test
     void pausesRunningDeploymentAsAnOperatorWould() {

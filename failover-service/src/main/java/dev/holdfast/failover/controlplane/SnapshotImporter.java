@@ -209,15 +209,16 @@ final class SnapshotImporter {
                 continue;
             }
             Optional<StoredResource> paused = UnfinishedWork.pause(resource, PAUSE_REASON);
-            paused.ifPresent(_ -> warnings.add("Paused the unfinished " + resource.id()));
+            paused.ifPresent(_ -> warnings.add("Paused " + resource.id()));
             resources.add(paused.orElse(resource));
             count(resource.id().kind(), 1);
             pending.addAll(children.getOrDefault(resource.id(), List.of()));
         }
         change.insertResources(resources);
         if (imported.containsKey("deployment")) {
-            warnings.add("Applications return to the releases in the snapshot. Instances that were started after the"
-                    + " export receive no traffic and are not stopped");
+            warnings.add(
+                    "Instances that were started after the export receive no traffic and are not stopped. Deploy the"
+                            + " current release of each application, or POST /api/v1/applications/ID/resume to run the release in the snapshot");
         }
     }
 

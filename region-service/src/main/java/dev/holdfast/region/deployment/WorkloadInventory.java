@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /**
  * The state of all applications at one revision.
  *
- * @param workloads each application that is deployed or still has instances
+ * @param workloads each application that is deployed or still has instances, unless it is paused
  * @param failures the applications that could not be loaded; their instances and pods are left as they are
  * @param hosts the desired instances of each host
  * @param pods the desired Kubernetes pods
@@ -101,9 +101,16 @@ record WorkloadInventory(
         Map<ClusterId, Workload> workloads = new TreeMap<>();
         Map<ClusterId, RuntimeException> failures = new HashMap<>();
         Map<NodeId, InstanceSpec> specs = new HashMap<>();
+        Set<ClusterId> paused = new HashSet<>();
         for (ClusterId id : applicationIds(view, instances, podSets)) {
             try {
                 WorkloadSnapshot snapshot = WorkloadSnapshot.of(view, id, hosts, instances, podSets);
+                if (snapshot.deployedApplication()
+                        .flatMap(deployed -> deployed.application().paused())
+                        .isPresent()) {
+                    paused.add(id);
+                    continue;
+                }
                 snapshot.deployedApplication()
                         .ifPresent(deployed -> snapshot.instances()
                                 .forEach(instance -> instanceSpec(instance, deployed)
@@ -126,7 +133,12 @@ record WorkloadInventory(
                 workloads,
                 failures,
                 shifts,
-                desiredInstances(hosts, instances, specs),
+                desiredInstances(
+                        hosts,
+                        instances.stream()
+                                .filter(instance -> !paused.contains(instance.application()))
+                                .toList(),
+                        specs),
                 desiredPods(snapshots, shifts.movesTraffic()));
     }
 

@@ -402,6 +402,35 @@ class WorkloadReconcilerTest {
     }
 
     @Test
+    void startsAndStopsNothingWhileApplicationIsPaused() {
+        deploy(1);
+        runTicks(10);
+        Set<NodeId> running = agents.running();
+        List<Instance> stored = instances();
+
+        setPaused(Optional.of("imported"));
+        deploy(2);
+        runTicks(30);
+
+        assertThat(agents.running()).isEqualTo(running);
+        assertThat(instances()).isEqualTo(stored);
+
+        setPaused(Optional.empty());
+        runTicks(30);
+        assertAllInstancesServe(2);
+    }
+
+    private void setPaused(Optional<String> reason) {
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            Application before =
+                    change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
+            return change.put(
+                    RegionResources.APPLICATION, new Application(SHOP, before.settings(), reason, before.version()));
+        });
+    }
+
+    @Test
     void writesNothingInSteadyState() {
         deploy(1);
         runTicks(10);

@@ -130,6 +130,8 @@ public enum EventType implements JournalEventType {
     HOST_DECLARED,
     HOST_DELETED,
     APPLICATION_DECLARED,
+    /** An operator ended the pause that follows the import of a control-plane snapshot. */
+    APPLICATION_RESUMED,
     /** The application's instances are terminated. Its cluster remains. */
     APPLICATION_DELETED,
     DEPLOYMENT_STARTED,

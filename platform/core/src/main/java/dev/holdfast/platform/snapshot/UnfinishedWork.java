@@ -5,7 +5,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Pauses the resources that describe work in progress, which must not continue from an outdated step. The import is one
+ * Pauses applications and unfinished work, which must not act on an outdated release or step. The import is one
  * transaction of one service, so it edits the stored documents. A test in the owning service checks each edit.
  */
 public final class UnfinishedWork {
@@ -18,6 +18,9 @@ public final class UnfinishedWork {
             return Optional.empty();
         }
         String kind = resource.id().kind();
+        if (kind.equals("application")) {
+            return Optional.of(resource.withDocument(document.deepCopy().put("paused", reason)));
+        }
         if (kind.equals("deployment") && document.path("state").asString("").equals("RUNNING")) {
             return Optional.of(resource.withDocument(
                     document.deepCopy().put("state", "PAUSED").put("outcome", reason)));

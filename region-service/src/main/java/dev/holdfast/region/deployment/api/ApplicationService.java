@@ -51,6 +51,7 @@ final class ApplicationService {
         return new ApplicationView(
                 application.cluster(),
                 application.settings(),
+                application.paused(),
                 Workloads.latestDeployment(view, application.cluster()).map(Deployment::id),
                 Workloads.instancesOf(view, application.cluster()),
                 Workloads.podSetsOf(view, application.cluster()),
@@ -75,8 +76,11 @@ final class ApplicationService {
                 change.regions().stream().map(Region::id).toList(),
                 violations);
         violations.throwIfAny();
-        Application desired =
-                new Application(id, declared, existing.map(Application::version).orElse(Revision.NONE));
+        Application desired = new Application(
+                id,
+                declared,
+                existing.flatMap(Application::paused),
+                existing.map(Application::version).orElse(Revision.NONE));
         Application stored =
                 existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired));
         return ResourceResponses.createdOrUpdated(existing, toView(change, stored), stored.version());
@@ -105,6 +109,26 @@ final class ApplicationService {
         return ResponseEntity.ok()
                 .eTag(VersionTag.of(require(change, id).version()))
                 .body(scale);
+    }
+
+    ResponseEntity<?> resume(StateChange change, Preconditions preconditions, ClusterId id) {
+        Application application = require(change, id);
+        preconditions.require("application " + id, Optional.of(application.version()));
+        Application resumed = resume(change, application);
+        return ResponseEntity.ok().eTag(VersionTag.of(resumed.version())).body(toView(change, resumed));
+    }
+
+    /** Ends the pause of the application, if it has one. */
+    static Application resume(StateChange change, Application application) {
+        if (application.paused().isEmpty()) {
+            return application;
+        }
+        ClusterId id = application.cluster();
+        change.record(JournalEntry.of(
+                        EventType.APPLICATION_RESUMED, Caller.current().name(), "Application " + id + " was resumed")
+                .about(id));
+        return change.put(
+                RegionResources.APPLICATION, new Application(id, application.settings(), application.version()));
     }
 
     private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {

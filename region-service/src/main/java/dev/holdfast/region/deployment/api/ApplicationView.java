@@ -12,6 +12,7 @@ import java.util.Optional;
 /**
  * The API representation of an application.
  *
+ * @param paused why its instances and pods are left as they are; empty unless it is paused
  * @param deployment the latest deployment; empty before the first one
  * @param instances the instances that run, or are about to run, on hosts
  * @param pods the pod sets that run, or are about to run, on Kubernetes; each pod is a node of the cluster
@@ -19,6 +20,7 @@ import java.util.Optional;
 public record ApplicationView(
         ClusterId id,
         ApplicationSettings declaration,
+        Optional<String> paused,
         Optional<DeploymentId> deployment,
         List<Instance> instances,
         List<PodSet> pods,

@@ -32,6 +32,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -140,6 +141,18 @@ class ApplicationsController {
             WriteRequest request) {
         return writes.execute(
                 request, Optional.of(body), change -> service.scale(change, request.preconditions(), id, region, body));
+    }
+
+    @PostMapping(path = "/{id}/resume", produces = JSON)
+    @Operation(operationId = "resumeApplication", summary = "Resume an application", description = """
+            Ends the pause that follows the import of a control-plane snapshot. The application returns to the release \
+            and the instance counts in the snapshot. Starting a deployment also ends the pause.""")
+    @ApiResponse(
+            responseCode = "200",
+            description = "The application",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
+    ResponseEntity<?> resume(@PathVariable ClusterId id, WriteRequest request) {
+        return writes.execute(request, Optional.empty(), change -> service.resume(change, request.preconditions(), id));
     }
 
     @DeleteMapping("/{id}")

@@ -91,6 +91,7 @@ final class DeploymentService {
         release.filter(requested -> !requested.runsOnKubernetes())
                 .ifPresent(_ -> requireCapacity(change, application, plan.strategy(), violations));
         violations.throwIfAny();
+        ApplicationService.resume(change, application);
         Deployment started = new Deployment(
                 application.cluster(),
                 nextNumber(change, application.cluster(), newest),

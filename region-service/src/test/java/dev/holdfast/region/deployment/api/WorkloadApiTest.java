@@ -14,6 +14,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.region.ApiTest;
+import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -28,6 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -122,6 +125,27 @@ class WorkloadApiTest extends ApiTest {
         assertThat(put("/api/v1/applications/shop?dryRun=true", APPLICATION).exchange())
                 .hasStatus(HttpStatus.CREATED);
         expectProblem(call(HttpMethod.GET, "/api/v1/applications/shop"), 404, "application-not-found", null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/v1/applications/shop/resume", "/api/v1/deployments"})
+    void onlyResumeOrDeploymentEndsPauseOfApplication(String path) {
+        declareAll();
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.APPLICATION_DECLARED, "test", "imported"));
+            Application before = change.resources(RegionResources.APPLICATION).getFirst();
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(before.cluster(), before.settings(), Optional.of("imported"), before.version()));
+        });
+        assertThat(expectSuccess(put("/api/v1/applications/shop", APPLICATION)))
+                .bodyJson()
+                .extractingPath("$.paused")
+                .isEqualTo("imported");
+
+        expectSuccess(post(path, DEPLOYMENT));
+
+        assertThat(get("/api/v1/applications/shop")).bodyText().doesNotContain("imported");
     }
 
     @Test
