@@ -56,8 +56,8 @@ final class JournalStream {
         this.filter = filter;
         this.position = start;
         this.emitter = emitter;
-        emitter.onCompletion(this::end);
-        emitter.onError(failure -> end());
+        emitter.onCompletion(ended::countDown);
+        emitter.onError(_ -> ended.countDown());
     }
 
     /** Closes the response immediately. {@link #run} returns within one heartbeat interval. */
@@ -85,6 +85,8 @@ final class JournalStream {
                 sendNewEvents();
             }
         } catch (IOException e) {
+            // After a failed write, Tomcat ends the response and reuses its objects, so it must not be completed here.
+            ended.countDown();
             log.debug("journal stream client disconnected at revision {}", position, e);
         } catch (RuntimeException e) {
             log.error("journal stream failed at revision {}; the client can resume from there", position, e);
