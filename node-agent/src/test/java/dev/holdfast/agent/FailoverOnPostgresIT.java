@@ -88,7 +88,8 @@ class FailoverOnPostgresIT {
             assertThat(b.report().upstream()).contains(a.node);
             assertThat(b.report().clonedBy()).contains(new FencingToken(1, 1));
             assertThat(a.execute(1, 3, new CommandAction.Verify()).detail()).contains("acknowledged");
-            assertThat(a.sql("SELECT epoch || ' ' || step FROM holdfast.ledger"))
+            assertThat(a.sql("SELECT current_schema()")).isEqualTo("public");
+            assertThat(a.sql("SELECT epoch || ' ' || step FROM holdfast_agent.ledger"))
                     .isEqualTo("1 3");
 
             AgentReport detached = report(b.execute(2, 3, new CommandAction.Detach()));

@@ -10,21 +10,21 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Duration;
 
-/** Verifies that the primary's commits are acknowledged, by writing a row to {@code holdfast.ledger}. */
+/** Verifies that the primary's commits are acknowledged, by writing a row to {@code holdfast_agent.ledger}. */
 public final class WriteVerifier {
 
     /** Much longer than connected standbys need to acknowledge a commit. */
     private static final Duration ACK_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String CREATE_TABLE = """
-            CREATE TABLE IF NOT EXISTS holdfast.ledger (
+            CREATE TABLE IF NOT EXISTS holdfast_agent.ledger (
                 epoch bigint NOT NULL, step bigint NOT NULL, written_at timestamptz NOT NULL, PRIMARY KEY (epoch, step))""";
 
     private static final String UPSERT_ROW = """
-            INSERT INTO holdfast.ledger (epoch, step, written_at) VALUES (?, ?, clock_timestamp())
+            INSERT INTO holdfast_agent.ledger (epoch, step, written_at) VALUES (?, ?, clock_timestamp())
             ON CONFLICT (epoch, step) DO UPDATE SET written_at = excluded.written_at""";
 
-    private static final String SELECT_ROW = "SELECT 1 FROM holdfast.ledger WHERE epoch = ? AND step = ?";
+    private static final String SELECT_ROW = "SELECT 1 FROM holdfast_agent.ledger WHERE epoch = ? AND step = ?";
 
     private WriteVerifier() {}
 
@@ -69,9 +69,10 @@ public final class WriteVerifier {
     private static void prepareTable(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET synchronous_commit = on");
-            if (PostgresClient.queryValue(connection, "SELECT to_regclass('holdfast.ledger')")
+            if (PostgresClient.queryValue(connection, "SELECT to_regclass('holdfast_agent.ledger')")
                     .isEmpty()) {
-                statement.execute("CREATE SCHEMA IF NOT EXISTS holdfast");
+                // A schema with the name of the role holdfast would precede public in that role's search path.
+                statement.execute("CREATE SCHEMA IF NOT EXISTS holdfast_agent");
                 statement.execute(CREATE_TABLE);
             }
         }
