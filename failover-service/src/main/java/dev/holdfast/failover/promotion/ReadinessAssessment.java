@@ -53,7 +53,9 @@ record ReadinessAssessment(FailoverConditions conditions) {
     }
 
     private void addPolicyObstacles(List<Condition> findings) {
-        addIfRejected(findings, ConditionType.STALE_RECORD, conditions.staleRecordRejection());
+        Optional<Rejection> stale = conditions.staleRecordRejection();
+        boolean isRestoring = stale.map(Rejection::code).equals(Optional.of(Rejection.Code.RESTORE_IN_PROGRESS));
+        addIfRejected(findings, isRestoring ? ConditionType.RESTORE_IN_PROGRESS : ConditionType.STALE_RECORD, stale);
         FailoverPhase phase = conditions.record().phase();
         if (phase == FailoverPhase.FENCING || !conditions.primaryState().confirmed()) {
             findings.add(clusterCondition(

@@ -53,6 +53,7 @@ public record FailoverReadiness(
     public enum ConditionType {
         STALE_RECORD(
                 true, "Make sure that no other control plane manages the cluster, then POST …/failover/acknowledge."),
+        RESTORE_IN_PROGRESS(true, "Wait, and follow its progress with GET /api/v1/restores."),
         FAILOVER_IN_PROGRESS(true, "Wait, and follow its progress with GET …/primary."),
         PAUSED(true, "POST …/failover/resume, or /api/v1/failovers/resume if all clusters are paused."),
         NO_OBSERVER_QUORUM(true, "Restore a majority of the observers and their network path to the primary."),
