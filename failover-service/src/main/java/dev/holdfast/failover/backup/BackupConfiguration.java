@@ -18,6 +18,7 @@ import dev.holdfast.platform.write.WriteExecutor;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -77,7 +78,14 @@ class BackupConfiguration {
                         jobs,
                         new BackupMetrics(runtime.meters()),
                         UUID::randomUUID));
-        replica.onClusterChange(controller::wake);
+        // Listing a repository starts processes on the agents, which must not compete with a failover.
+        replica.onClusterChange(id -> {
+            if (Optional.ofNullable(replica.state().clusters().get(id))
+                    .filter(BackupOperations::isReplacingPrimary)
+                    .isEmpty()) {
+                controller.wake(id);
+            }
+        });
         return controller;
     }
 

@@ -13,6 +13,8 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
@@ -77,6 +79,17 @@ public final class BackupOperations {
                 .flatMap(state -> cluster.nodes().stream()
                         .filter(node -> node.id().equals(state.primary()))
                         .findFirst());
+    }
+
+    /** Returns whether a failover or switchover is in progress, or the verdict on the primary is about to start one. */
+    static boolean isReplacingPrimary(ClusterSnapshot cluster) {
+        return cluster.primary()
+                .map(ClusterPrimary::record)
+                .filter(record -> (record.phase() != FailoverPhase.STEADY && record.phase() != FailoverPhase.RECOVERING)
+                        || cluster.healthOf(record.primaryState().primary())
+                                .map(NodeHealth::status)
+                                .equals(Optional.of(HealthStatus.UNHEALTHY)))
+                .isPresent();
     }
 
     /** Returns the nodes with the healthy ones first, and among those the standbys first. */
