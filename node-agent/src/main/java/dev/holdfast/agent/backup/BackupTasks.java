@@ -83,18 +83,19 @@ final class BackupTasks implements JobRunner {
             throws IOException, PostgresException, InterruptedException {
         BackupLocation location = request.location();
         Repository repository = repositories.open(location);
-        if (request.action() instanceof JobAction.VerifyBackup verify) {
-            return verify(id, location, repository, verify, progress);
-        }
-        String result = switch (request.action()) {
-            case JobAction.TakeBackup backup -> backUp(id, location, repository, backup, progress);
-            case JobAction.ApplyRetention _ -> applyRetention(repository, location.settings());
-            case JobAction.ReleaseSnapshot(var name) -> releaseSnapshot(repository, name);
-            case JobAction.ArchiveWal _ -> "Archived WAL up to segment " + archiveCurrentSegment(location) + ".";
-            case JobAction.StageRestore restore -> stage(id, location, repository, restore, progress);
-            case JobAction.VerifyBackup _ -> throw new IllegalStateException("handled above");
+        return switch (request.action()) {
+            case JobAction.TakeBackup backup -> succeeded(id, backUp(id, location, repository, backup, progress));
+            case JobAction.ApplyRetention _ -> succeeded(id, applyRetention(repository, location.settings()));
+            case JobAction.ReleaseSnapshot(var name) -> succeeded(id, releaseSnapshot(repository, name));
+            case JobAction.ArchiveWal _ ->
+                succeeded(id, "Archived WAL up to segment " + archiveCurrentSegment(location) + ".");
+            case JobAction.StageRestore restore -> succeeded(id, stage(id, location, repository, restore, progress));
+            case JobAction.VerifyBackup verify -> verify(id, location, repository, verify, progress);
         };
-        return JobStatus.of(id, JobStatus.State.SUCCEEDED, result);
+    }
+
+    private static JobStatus succeeded(UUID id, String detail) {
+        return JobStatus.of(id, JobStatus.State.SUCCEEDED, detail);
     }
 
     @Override
@@ -130,6 +131,7 @@ final class BackupTasks implements JobRunner {
             archiveCurrentSegment(location);
             Map<String, String> annotations = new HashMap<>(Map.of(Repository.JOB, id.toString()));
             request.snapshot().ifPresent(name -> annotations.put(Repository.SNAPSHOT, name));
+            // Listed again, because the history file of a restore may have been archived only now.
             repository.backUp(effectiveType(request.type(), repository.list()), annotations, progress);
             catalog = repository.list();
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres.wal;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.WalPosition;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,8 +33,6 @@ public final class WalDirectory {
     private static final int PAGE_SIZE_OFFSET = 36;
 
     private static final int ALIGNMENT = 8;
-
-    private static final long SEGMENTS_BASE = 0x1_0000_0000L;
 
     private final Path directory;
 
@@ -162,9 +160,7 @@ public final class WalDirectory {
 
     /** Returns the name of the segment that contains the position. */
     public static String segmentName(long timeline, long position, long segmentSize) {
-        long number = Long.divideUnsigned(position, segmentSize);
-        long perBase = SEGMENTS_BASE / segmentSize;
-        return String.format(Locale.ROOT, "%08X%08X%08X", timeline, number / perBase, number % perBase);
+        return BackupCatalog.segmentName(timeline, Long.divideUnsigned(position, segmentSize), segmentSize);
     }
 
     /**
