@@ -41,8 +41,7 @@ ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "d
 # node-agent with PostgreSQL and pgBackRest. The bundled store and the setup jobs use this image too.
 FROM ${POSTGRES_IMAGE} AS node-agent
 COPY deploy/images/prepare-base /usr/local/sbin/
-# A base image that cannot install packages sets HOLDFAST_OMIT_PGBACKREST.
-RUN if [ -n "$HOLDFAST_OMIT_PGBACKREST" ]; then prepare-base; else prepare-base pgbackrest; fi
+RUN prepare-base pgbackrest
 COPY --from=jre /opt/java /opt/java
 ENV PATH=/opt/java/openjdk/bin:$PATH \
     HOLDFAST_COMPONENT=node-agent \

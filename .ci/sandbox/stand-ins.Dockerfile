@@ -1,5 +1,6 @@
 # Stand-ins for the upstream base images, for an engine without registry access. They are Debian 12 with PostgreSQL 15
-# and the caller's JDK, with the paths and image settings that could affect Holdfast's Dockerfile.
+# and the caller's JDK, with the paths and image settings that could affect Holdfast's Dockerfile. They include curl and
+# pgBackRest, because builds have no network.
 FROM stand-in-files AS jre
 ENV JAVA_HOME=/opt/java/openjdk PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
 
@@ -10,8 +11,6 @@ ENV MAVEN_ARGS=--offline
 FROM stand-in-files AS postgres
 RUN rm -r /opt/java
 ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/usr/lib/postgresql/15/bin
-# Builds have no network.
-ENV HOLDFAST_OMIT_PGBACKREST=true
 VOLUME /var/lib/postgresql
 STOPSIGNAL SIGINT
 
