@@ -1,5 +1,7 @@
 package dev.holdfast.endtoend;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -22,6 +24,7 @@ public final class ControlApi {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    private static final String SNAPSHOT = "/api/v1/snapshots/control-plane";
     private static final int MAX_RETRIES = 5;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -61,6 +64,40 @@ public final class ControlApi {
 
     public void delete(String path) throws IOException, InterruptedException {
         requireSuccess(send("DELETE", path, Optional.empty()));
+    }
+
+    /** Waits until the operation has ended, asserts that it succeeded, and returns it. */
+    JsonNode awaitSuccess(JsonNode operation, Duration timeout) {
+        String path = "/api/v1/operations/" + operation.path("id").asString();
+        JsonNode ended = await(path + " has ended")
+                .atMost(timeout)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> get(path), current -> current.hasNonNull("endedAt"));
+        System.out.println(
+                ended.path("type").asString() + ": " + ended.path("outcome").asString(""));
+        if (!ended.path("state").asString().equals("SUCCEEDED")) {
+            throw new AssertionError("The operation did not succeed: " + ended);
+        }
+        return ended;
+    }
+
+    /** Downloads a control-plane snapshot. */
+    byte[] exportSnapshot() throws IOException, InterruptedException {
+        HttpResponse<byte[]> response = Http.CLIENT.send(request(SNAPSHOT).build(), BodyHandlers.ofByteArray());
+        if (response.statusCode() != 200) {
+            throw new IOException("GET " + SNAPSHOT + " returned " + response.statusCode());
+        }
+        return response.body();
+    }
+
+    JsonNode importSnapshot(byte[] snapshot) throws IOException, InterruptedException {
+        HttpRequest request = request(SNAPSHOT)
+                .header("Content-Type", "application/gzip")
+                .PUT(BodyPublishers.ofByteArray(snapshot))
+                .build();
+        return requireSuccess(Http.CLIENT.send(request, BodyHandlers.ofString()));
     }
 
     JsonNode node(String id) throws IOException, InterruptedException {
@@ -127,15 +164,19 @@ public final class ControlApi {
 
     private HttpResponse<String> send(String method, String path, Optional<String> json, String key)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl + path))
-                .timeout(TIMEOUT)
+        HttpRequest.Builder request = request(path)
                 .header("Accept", "application/json")
-                .header("Authorization", "Bearer " + token)
                 .header("Idempotency-Key", key)
                 .method(method, json.map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody));
         String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
         json.ifPresent(body -> request.header("Content-Type", type));
         return Http.CLIENT.send(request.build(), BodyHandlers.ofString());
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(baseUrl + path))
+                .timeout(TIMEOUT)
+                .header("Authorization", "Bearer " + token);
     }
 
     private static JsonNode requireSuccess(HttpResponse<String> response) throws IOException {

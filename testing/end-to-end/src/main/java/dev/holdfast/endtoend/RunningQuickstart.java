@@ -2,6 +2,7 @@ package dev.holdfast.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.port.PortCheck;
 import dev.holdfast.quickstart.port.Ports;
 import java.io.BufferedReader;
@@ -13,6 +14,9 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -247,6 +251,14 @@ public final class RunningQuickstart implements AutoCloseable {
                 InetSocketAddress.createUnresolved("127.0.0.1", ports.databaseReadWrite()),
                 servers,
                 secret("database"));
+    }
+
+    /** Opens a superuser session on a database of the store's server. */
+    Connection connectToStore(String database) throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + ports.postgres() + "/" + database,
+                "postgres",
+                secret(Secrets.POSTGRES_SUPERUSER));
     }
 
     DatabaseControl databaseControl() {

@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code docker-compose.yml} on the current Docker engine, as a separate project on free ports. */
 @Tag("system")
@@ -25,7 +28,7 @@ class ComposeIT {
             "HOLDFAST_READ_ONLY_PORT", "0"));
 
     @Test
-    void survivesKilledContainersAndKeepsItsDataOverDownAndUp() throws Throwable {
+    void keepsItsDataOverKilledContainersRestartAndRestore() throws Throwable {
         shell.require("docker compose version && docker info", "Install Docker Engine with the Compose plugin");
         try {
             shell.run(UP + " --build");
@@ -47,10 +50,29 @@ class ComposeIT {
                             .path("state")
                             .asString())
                     .isEqualTo("COMPLETED");
+            restoreDroppedTable(second, rows);
         } finally {
             System.out.println(shell.attempt("docker compose logs --tail 200").output());
             shell.run("docker compose down --volumes --timeout 0");
         }
+    }
+
+    private void restoreDroppedTable(Installation installation, String rows) throws Exception {
+        assertThat(shell.run("docker compose exec -T db-1 ls /var/lib/holdfast-backups/backup/db"))
+                .as("the repository of pgBackRest")
+                .contains("backup.info");
+        installation.query("SELECT pg_create_restore_point('before-drop')");
+        try (Connection connection = installation.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("DROP TABLE public.traffic");
+        }
+
+        JsonNode restore = installation.control().post("/api/v1/restores", """
+                {"cluster": "db", "confirm": "db", "target": {"restorePoint": "before-drop"}}""");
+        installation.control().awaitSuccess(restore.path("operation"), Installation.TIMEOUT);
+
+        installation.awaitHealthy();
+        assertThat(installation.checksum()).isEqualTo(rows);
     }
 
     private void assertGatewayIsConfined() throws Exception {

@@ -131,7 +131,7 @@ class DatabaseInstallationIT {
         AtomicReference<Instant> killedAt = new AtomicReference<>(Instant.MAX);
         WriteTraffic.Result result = underTraffic(() -> {
             try {
-                try (FailoverBreakpoint failover = FailoverBreakpoint.before(phase, suite.store())) {
+                try (StoreBreakpoint failover = StoreBreakpoint.beforePhase(phase, suite.store())) {
                     database.node(formerPrimary).crash();
                     await("the failover is about to enter " + phase)
                             .atMost(TIMEOUT)

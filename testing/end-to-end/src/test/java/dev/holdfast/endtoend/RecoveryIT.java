@@ -151,7 +151,7 @@ class RecoveryIT {
         assertLedgerEndsAt(installation, 60);
 
         log("verifying");
-        awaitSuccess(installation, installation.control().post(BACKUPS + "/verifications", "{}"));
+        installation.control().awaitSuccess(installation.control().post(BACKUPS + "/verifications", "{}"), TIMEOUT);
 
         JsonNode status = installation.control().get(BACKUPS);
         assertThat(status.at("/lastVerification/reachedLsn").asString(""))
@@ -164,16 +164,8 @@ class RecoveryIT {
         log("restoring " + request);
         JsonNode started = installation.control().post("/api/v1/restores", JSON.writeValueAsString(request));
         log("plan: " + started.path("plan"));
-        awaitSuccess(installation, started.path("operation"));
+        installation.control().awaitSuccess(started.path("operation"), TIMEOUT);
         awaitProtected(installation);
-    }
-
-    private static void awaitSuccess(CompactInstallation installation, JsonNode started) {
-        String path = "/api/v1/operations/" + started.path("id").asString();
-        JsonNode ended = eventually(path + " has ended")
-                .until(() -> installation.control().get(path), operation -> operation.hasNonNull("endedAt"));
-        log(ended.path("outcome").asString(""));
-        assertThat(ended.path("state").asString()).as("%s", ended).isEqualTo("SUCCEEDED");
     }
 
     /** Waits until both standbys are synchronous, no restart is pending, and the backups have no problem. */

@@ -7,16 +7,17 @@ import java.sql.Statement;
 import java.util.List;
 
 /**
- * Pauses a failover between two phases by blocking the store transaction that starts the next one. At that point, the
- * controller has done the work of the previous phase but has not recorded it.
+ * Blocks a store transaction before it records its event. In a failover, the controller has then done the work of the
+ * previous phase but has not recorded it.
  */
-final class FailoverBreakpoint implements AutoCloseable {
+final class StoreBreakpoint implements AutoCloseable {
 
     /** The trigger remains in the store, but blocks nothing once the lock is released. */
     private static final String TRIGGER = """
             CREATE OR REPLACE FUNCTION wait_for_test() RETURNS trigger LANGUAGE plpgsql AS $$
             BEGIN
                 PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.evidence ->> 'phase'));
+                PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.type));
                 RETURN NEW;
             END
             $$;
@@ -27,7 +28,7 @@ final class FailoverBreakpoint implements AutoCloseable {
 
     private final Connection store;
 
-    private FailoverBreakpoint(Connection store) {
+    private StoreBreakpoint(Connection store) {
         this.store = store;
     }
 
@@ -37,19 +38,28 @@ final class FailoverBreakpoint implements AutoCloseable {
      * @param phase the phase that cannot start until the breakpoint is closed
      * @param store a dedicated connection, which is closed with the breakpoint
      */
-    static FailoverBreakpoint before(String phase, Connection store) throws SQLException {
+    static StoreBreakpoint beforePhase(String phase, Connection store) throws SQLException {
+        // One transaction can pass through several phases, and its events name only the last. That happens to
+        // REPOINTING when a standby already streams from the candidate.
+        return block(PHASES.subList(PHASES.indexOf(phase), PHASES.size()), store);
+    }
+
+    /** Sets a breakpoint for the transactions that record an event of this type. It closes the connection. */
+    static StoreBreakpoint beforeEvent(String type, Connection store) throws SQLException {
+        return block(List.of(type), store);
+    }
+
+    private static StoreBreakpoint block(List<String> phasesOrTypes, Connection store) throws SQLException {
         try (Statement statement = store.createStatement()) {
             statement.execute(TRIGGER);
-            // One transaction can pass through several phases, and its events name only the last. That happens to
-            // REPOINTING when a standby already streams from the candidate.
-            for (String blocked : PHASES.subList(PHASES.indexOf(phase), PHASES.size())) {
+            for (String blocked : phasesOrTypes) {
                 statement.execute("SELECT pg_advisory_lock(hashtext(" + statement.enquoteLiteral(blocked) + "))");
             }
         }
-        return new FailoverBreakpoint(store);
+        return new StoreBreakpoint(store);
     }
 
-    /** Returns whether a failover is waiting at the breakpoint. */
+    /** Returns whether a transaction is waiting at the breakpoint. */
     boolean isReached() throws SQLException {
         try (Statement statement = store.createStatement();
                 ResultSet result = statement.executeQuery("SELECT EXISTS (SELECT FROM pg_stat_activity"
@@ -58,7 +68,7 @@ final class FailoverBreakpoint implements AutoCloseable {
         }
     }
 
-    /** Lets the failover continue. */
+    /** Lets the transaction continue. */
     @Override
     public void close() throws SQLException {
         store.close();
