@@ -1,5 +1,6 @@
 package dev.holdfast.agent;
 
+import dev.holdfast.model.backup.RecoveryTarget;
 import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -114,6 +115,28 @@ class BackupFaultsOnPostgresIT {
                     .as("the scratch instance archived nothing")
                     .isEqualTo(before.timelineIds());
             assertThat(node.agent.directory.resolve("pgdata.scratch")).doesNotExist();
+        }
+    }
+
+    @Test
+    void verificationWaitsForWalThatIsArchivedJustAfterTimelineSwitch() throws Exception {
+        BackupLocation location = location();
+        try (BackupNode node = start("", location)) {
+            node.backUp(location, BackupType.FULL);
+            node.insert(1, 1);
+            String segment = node.agent.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
+            node.succeed(location, new JobAction.ArchiveWal());
+            node.restore(2, location, RecoveryTarget.LATEST);
+            node.succeed(location, new JobAction.ArchiveWal());
+            Path file = find(segment);
+            Path hidden = Files.move(file, directory.resolve("hidden"));
+            UUID job = UUID.randomUUID();
+
+            await().until(() -> node.api().runJob(job, node.request(location, verify())).detail(),
+                    "Waiting for the WAL of the former primary"::equals);
+            Files.move(hidden, file);
+
+            assertThat(node.run(job, location, verify()).state()).isEqualTo(JobStatus.State.SUCCEEDED);
         }
     }
 

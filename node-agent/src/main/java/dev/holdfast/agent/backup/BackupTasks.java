@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.agent.backup.storage.Progress;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
@@ -54,6 +55,9 @@ final class BackupTasks implements JobRunner {
 
     /** Longer than after a failover, because the scratch instance has a cold cache and blocks nobody. */
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(10);
+
+    private static final Duration LEFTOVER_WAL_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration LISTING_INTERVAL = Duration.ofSeconds(2);
 
     private final ClusterId cluster;
     private final LocalServer local;
@@ -209,7 +213,7 @@ final class BackupTasks implements JobRunner {
             throw new PostgresException("The " + otherArchive.get() + " is in use for the data that would be replaced."
                     + " Remove postgresql.backup, restore, and then declare it with a new location");
         }
-        BackupCatalog catalog = repository.list();
+        BackupCatalog catalog = listForRecovery(repository, source.settings(), progress);
         RecoveryPlan plan = plan(catalog, request.target());
         // With an empty archive_command, the new timeline's files stay marked for archiving.
         Map<String, String> parameters =
@@ -251,7 +255,7 @@ final class BackupTasks implements JobRunner {
         Optional<Duration> restoreDuration = Optional.empty();
         IsolatedServer server = scratchServer();
         try (server) {
-            BackupCatalog catalog = repository.list();
+            BackupCatalog catalog = listForRecovery(repository, location.settings(), progress);
             if (!catalog.backups().isEmpty()) {
                 Backup from = RetentionPlan.of(catalog, location.settings()).continuousFrom();
                 problems.addAll(new RecoveryPlanner(catalog).findMissingWal(from));
@@ -319,6 +323,33 @@ final class BackupTasks implements JobRunner {
             }
         }
         return problems;
+    }
+
+    /** Lists the repository. Just after a promotion, waits for the agents to archive the former primary's last WAL. */
+    private BackupCatalog listForRecovery(Repository repository, BackupSettings settings, Progress progress)
+            throws IOException, PostgresException, InterruptedException {
+        BackupCatalog catalog = repository.list();
+        while (hasMissingWal(catalog, settings) && hasNewTimeline()) {
+            progress.report("Waiting for the WAL of the former primary");
+            local.poller().sleep(LISTING_INTERVAL);
+            catalog = repository.list();
+        }
+        return catalog;
+    }
+
+    private static boolean hasMissingWal(BackupCatalog catalog, BackupSettings settings) {
+        return !catalog.backups().isEmpty()
+                && !new RecoveryPlanner(catalog).findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom()).isEmpty();
+    }
+
+    private boolean hasNewTimeline() throws PostgresException {
+        if (!local.dataDirectory().exists()) {
+            return false;
+        }
+        WalDirectory wal = local.walDirectory();
+        return wal.timelineStartedAt(wal.newestTimeline().orElse(1L))
+                .filter(start -> Duration.between(start, clock.instant()).abs().compareTo(LEFTOVER_WAL_TIMEOUT) < 0)
+                .isPresent();
     }
 
     private static RecoveryPlan plan(BackupCatalog catalog, RecoveryTarget target) throws PostgresException {

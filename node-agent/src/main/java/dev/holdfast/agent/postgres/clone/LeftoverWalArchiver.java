@@ -168,16 +168,7 @@ public final class LeftoverWalArchiver {
         }
 
         private boolean wasRecentlyPromoted() throws PostgresException {
-            Path history = walDirectory(local.dataDirectory().path()).resolve(TimelineHistory.fileName(timeline));
-            try {
-                Instant since = Files.getLastModifiedTime(history).toInstant();
-                return since.plus(RECENT_PROMOTION).isAfter(clock.instant());
-            } catch (NoSuchFileException e) {
-                return false; // The first timeline has no history file.
-            } catch (IOException e) {
-                throw new PostgresException(
-                        "Cannot read the modification time of " + history + ": " + e.getMessage(), e);
-            }
+            return local.walDirectory().timelineStartedAt(timeline).filter(clock.instant().minus(RECENT_PROMOTION)::isBefore).isPresent();
         }
 
         private Deque<String> findMissingSegments() throws PostgresException, InterruptedException {

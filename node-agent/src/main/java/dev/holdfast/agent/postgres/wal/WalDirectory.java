@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.wal;
 
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.postgres.DivergedWal;
@@ -58,6 +60,18 @@ public final class WalDirectory {
     /** Returns the newest timeline that has a segment, or empty if there is no WAL. */
     public Optional<Long> newestTimeline() throws PostgresException {
         return segments().stream().map(WalDirectory::timelineOf).max(Long::compare);
+    }
+
+    /** Returns when this node created or received the timeline's history file; empty for the first timeline. */
+    public Optional<Instant> timelineStartedAt(long timeline) throws PostgresException {
+        Path history = directory.resolve(TimelineHistory.fileName(timeline));
+        try {
+            return Optional.of(Files.getLastModifiedTime(history).toInstant());
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read the modification time of " + history + ": " + e.getMessage(), e);
+        }
     }
 
     /** Returns the timeline's history, or empty if its history file is missing. */
