@@ -39,6 +39,9 @@ public final class AgentStatusPoller implements AutoCloseable {
     /** Exceeds any idle period. Constant, so that the clients can be reused. */
     private static final Duration IDLE_POLL_TIMEOUT = Duration.ofSeconds(7);
 
+    /** The first request of a process also loads its HTTP client, which can take longer than an agent may. */
+    private static final Duration FIRST_RESPONSE_TIME = Duration.ofSeconds(5);
+
     private final ClusterId cluster;
     private final AgentClientFactory clientFactory;
     private final Duration interval;
@@ -158,6 +161,15 @@ public final class AgentStatusPoller implements AutoCloseable {
                         (latestReports.containsKey(poller.node) && !poller.outdated) || poller.pending.isOverdue(now));
     }
 
+    /** Returns whether the agent has neither responded nor failed since its polling began a few seconds ago. */
+    public boolean isAwaitingFirstResponse(NodeId node) {
+        NodePoller poller = pollers.get(node);
+        return poller != null
+                && !latestReports.containsKey(node)
+                && poller.pending.failures() < FAILURE_THRESHOLD
+                && nanoClock.getAsLong() - poller.startedAt < FIRST_RESPONSE_TIME.toNanos();
+    }
+
     /**
      * The next expected response of an agent.
      *
@@ -233,6 +245,7 @@ public final class AgentStatusPoller implements AutoCloseable {
         private final Endpoint address;
         private final AgentApi agent;
         private final CountDownLatch closed = new CountDownLatch(1);
+        private final long startedAt = nanoClock.getAsLong();
         private boolean reachable = true;
         private volatile PendingResponse pending;
 

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.agent;
 
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
@@ -18,6 +19,7 @@ public final class PostgresDriver implements ClusterDriver {
     private final AgentStatusPoller statusPoller;
     private final AgentCommandDispatcher dispatcher;
     private NodeAddresses addresses = NodeAddresses.of(List.of());
+    private Optional<NodeId> candidate = Optional.empty();
 
     public PostgresDriver(AgentStatusPoller statusPoller, AgentCommandDispatcher dispatcher) {
         this.statusPoller = statusPoller;
@@ -32,6 +34,7 @@ public final class PostgresDriver implements ClusterDriver {
     @Override
     public void track(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
         addresses = NodeAddresses.of(snapshot.nodes());
+        candidate = record.filter(known -> known.phase() == FailoverPhase.PROMOTING).map(known -> known.primaryState().primary());
         statusPoller.track(
                 addresses.agents(),
                 record.map(known -> known.fencingToken().epoch()).orElse(0L));
@@ -42,9 +45,10 @@ public final class PostgresDriver implements ClusterDriver {
         return statusPoller.reports();
     }
 
+    /** After a takeover, the promotion may have timed out, and only the candidate can report that it has succeeded. */
     @Override
     public boolean hasPolledAllNodes() {
-        return statusPoller.hasPolledAllNodes();
+        return statusPoller.hasPolledAllNodes() && candidate.filter(statusPoller::isAwaitingFirstResponse).isEmpty();
     }
 
     @Override

@@ -227,6 +227,30 @@ class AgentStatusPollerTest {
     }
 
     @Test
+    void waitsLongerForFirstResponseOfCandidateThanForOtherAgents() {
+        CountDownLatch ended = new CountDownLatch(1);
+        AgentApi agent = new UnreachableAgent() {
+            @Override
+            public AgentReport state(Optional<Long> epoch, Optional<PostgresState> known, Optional<Integer> hold) {
+                await(ended);
+                return super.state(epoch, known, hold);
+            }
+        };
+        try (AgentStatusPoller slow = new AgentStatusPoller(CLUSTER, _ -> agent, Duration.ofHours(1), clock::get, () -> {})) {
+            slow.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
+
+            clock.addAndGet(Duration.ofSeconds(2).toNanos());
+            assertThat(slow.hasPolledAllNodes()).isTrue();
+            assertThat(slow.isAwaitingFirstResponse(NODE)).isTrue();
+
+            clock.addAndGet(Duration.ofSeconds(4).toNanos());
+            assertThat(slow.isAwaitingFirstResponse(NODE)).isFalse();
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    @Test
     void pollsAgainAtOnceWhenAgentEndsIdlePollEarly() throws InterruptedException {
         CountDownLatch pollAfterIdlePoll = new CountDownLatch(1);
         AgentApi agent = new UnreachableAgent() {
