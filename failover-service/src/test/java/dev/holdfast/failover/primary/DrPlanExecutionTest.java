@@ -1,14 +1,17 @@
 package dev.holdfast.failover.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.ReadinessReconciler;
 import dev.holdfast.failover.drplan.decision.ControlSetting;
+import dev.holdfast.failover.drplan.decision.DrPlanValidator;
 import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
+import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.model.StoreFixtures;
@@ -190,12 +193,22 @@ class DrPlanExecutionTest extends DrPlanTestBase {
     }
 
     @Test
+    void rejectsRestoreInPlaceWithoutConfirmation() {
+        declareBackups();
+        DrPlanDeclaration plan =
+                declareSteps("- {id: restore, restore: {cluster: db}}").declaration();
+
+        assertThatThrownBy(() -> store.read(view -> DrPlanValidator.validate(view, plan, Optional.empty())))
+                .hasMessageContaining("steps[0].restore.confirm: must be \"db\"");
+    }
+
+    @Test
     void journalsAndExportsOnlyChangesOfReadiness() {
         declareBackups();
         declareSteps("""
                 - {id: promote, switchover: {cluster: db, target: db-b}}
                 - {id: route, routingControl: {control: eu, state: "OFF"}}
-                - {id: restore, restore: {cluster: db}}
+                - {id: restore, restore: {cluster: db, confirm: db}}
                 """);
         Controller<ReadinessReconciler.Key> readiness = runtime()
                 .newController(

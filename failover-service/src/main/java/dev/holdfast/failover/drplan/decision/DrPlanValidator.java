@@ -158,7 +158,8 @@ public final class DrPlanValidator {
                                 && delay.compareTo(MAX_WAIT) <= 0
                                 && delay.compareTo(step.effectiveTimeout()) <= 0,
                         field,
-                        "must be positive, and at most 24h and the timeout (got " + Durations.format(delay) + ")"));
+                        "must be positive, and must not exceed 24h or the step's timeout (got "
+                                + Durations.format(delay) + ")"));
     }
 
     private void checkPromotion(String field, DrStep.Promotion promotion, DrStep.Kind kind) {
@@ -222,6 +223,10 @@ public final class DrPlanValidator {
         }
         restore.node().ifPresent(node -> checkNode(field + ".node", node, restore.cluster()));
         restore.target().conflict().ifPresent(conflict -> errors.add(new FieldError(field + ".target", conflict)));
+        require(
+                restore.confirm().isPresent() || view.primary(restore.cluster()).isEmpty(),
+                field + ".confirm",
+                "must be \"%s\", because the restore replaces all data of this cluster".formatted(restore.cluster()));
         restore.confirm()
                 .ifPresent(confirm -> require(
                         confirm.equals(restore.cluster()),
