@@ -156,6 +156,7 @@ class DrPlansApiTest extends FailoverApiTestBase {
         mvc.perform(declaration("""
                 - {id: route, dependsOn: [promote], routingControl: {control: eu, state: OFF}}
                 - {id: promote, dependsOn: [], switchover: {cluster: DB, target: DB-b}}
+                - {id: tell, dependsOn: [route], http: {url: "http://a.test/", body: {text: "it's done"}}}
                 """));
 
         String runbook = read(plan() + "/runbook")
@@ -168,9 +169,11 @@ class DrPlansApiTest extends FailoverApiTestBase {
                 .containsSubsequence(
                         "| Recovery time (RTO) | 5m |",
                         "### 1. promote",
-                        "`POST /api/v1/clusters/%s/switchover` with `{\"target\":\"%s-b\"}`".formatted(db, db),
+                        "OPS -X POST $API/clusters/%s/switchover -d '{\"target\":\"%s-b\"}'".formatted(db, db),
                         "### 2. route",
-                        "- Runs after: promote");
+                        "- Runs after: promote",
+                        "curl -fsS",
+                        "'http://a.test/' -d '{\"text\":\"it'\\''s done\"}'");
         read("/api/v1/dr-plans/missing/runbook").andExpect(status().isNotFound());
     }
 

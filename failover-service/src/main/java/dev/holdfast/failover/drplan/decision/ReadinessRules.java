@@ -119,17 +119,18 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
         Duration archiveAge = Duration.between(until.get(), now);
         DrPlanDeclaration.Objectives objectives = plan.objectives();
         // The archive of an idle database ages as well, so this is a risk and no proof of loss.
-        boolean atRisk = age.compareTo(objectives.backupAge()) > 0
-                || archiveAge.compareTo(objectives.rpo()) > 0
-                || !problems.isEmpty();
+        boolean backupIsOld = age.compareTo(objectives.backupAge()) > 0;
+        boolean archiveIsOld = archiveAge.compareTo(objectives.rpo()) > 0;
         return check(
                 CheckType.BACKUP_AGE,
-                atRisk ? Status.AT_RISK : Status.READY,
-                "The newest backup is %s old (limit %s), and the newest archived WAL is %s old (RPO %s).%s"
+                backupIsOld || archiveIsOld || !problems.isEmpty() ? Status.AT_RISK : Status.READY,
+                "The newest backup is %s old, %s the limit of %s. The newest archived WAL is %s old, %s the RPO of %s.%s"
                         .formatted(
                                 Durations.format(age),
+                                backupIsOld ? "which exceeds" : "within",
                                 Durations.format(objectives.backupAge()),
                                 Durations.format(archiveAge),
+                                archiveIsOld ? "which exceeds" : "within",
                                 Durations.format(objectives.rpo()),
                                 reported));
     }

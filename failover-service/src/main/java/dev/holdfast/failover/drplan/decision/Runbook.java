@@ -28,15 +28,22 @@ public final class Runbook {
 
                 ## Run the plan
 
-                This is version %4$s. Send the requests to the control port of a gateway.
+                This is version %4$s. Set `CONTROL` to the URL of a gateway's control port, and `TOKEN` to your token.
 
-                1. Check the plan: `GET /api/v1/dr-plans/%1$s/readiness`
-                2. Start it: `POST /api/v1/dr-plans/%1$s/executions` with `{"reason": "..."}`
-                3. Follow the operation in the response: `GET /api/v1/operations/ID`
+                ```sh
+                API=$CONTROL/api/v1
+                OPS() { curl -sS -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' "$@"; }
 
-                `POST /api/v1/operations/ID/cancel` stops the plan. Steps that have run are not undone.
+                OPS $API/dr-plans/%1$s/readiness
+                OPS $API/dr-plans/%1$s/executions -d '{"reason": "..."}'
+                ```
+
+                With the `id` in the response as `ID`, `OPS $API/operations/$ID` shows the progress, and
+                `OPS -X POST $API/operations/$ID/cancel` stops the plan. Steps that have run are not undone.
 
                 ## Steps
+
+                To run the plan by hand instead, use the command of each step, and wait until its work has finished.
                 """.formatted(
                         plan.id(),
                         Durations.format(declaration.objectives().rto()),
@@ -52,7 +59,7 @@ public final class Runbook {
             String after = ordered.dependsOn().isEmpty() ? "the start" : String.join(", ", ordered.dependsOn());
             text.append("- Runs after: %s\n- Timeout: %s; retries: %d\n"
                     .formatted(after, Durations.format(step.effectiveTimeout()), step.retries()));
-            manualRequest(step).ifPresent(request -> text.append("- By hand: " + request + "\n"));
+            manualRequest(step).ifPresent(request -> text.append("\n```sh\n" + request + "\n```\n"));
         }
         return text.toString();
     }
@@ -97,28 +104,25 @@ public final class Runbook {
             case EVACUATION ->
                 step.evacuation()
                         .map(evacuation -> request(
-                                "POST /api/v1/regions/" + evacuation.region() + "/evacuations",
+                                "POST $API/regions/" + evacuation.region() + "/evacuations",
                                 Map.of("plan", evacuationPlan(evacuation))));
             case ROUTING_CONTROL ->
                 step.routingControl()
                         .map(routing -> request(
-                                "PUT /api/v1/routing-controls/" + routing.control(),
+                                "PUT $API/routing-controls/" + routing.control(),
                                 new RoutingControlRequest(routing.state(), routing.share(), Optional.empty())));
             case SCALE ->
                 step.scale()
                         .map(scale -> request(
-                                "PUT /api/v1/applications/%s/regions/%s/scale"
+                                "PUT $API/applications/%s/regions/%s/scale"
                                         .formatted(scale.application(), scale.region()),
                                 new ApplicationScale(scale.nodes())));
-            case RESTORE -> step.restore().map(restore -> request("POST /api/v1/restores", restore));
-            case HTTP ->
-                step.http()
-                        .map(call -> call.body()
-                                        .map(body -> request("POST " + call.url(), body))
-                                        .orElse("`POST " + call.url() + "`")
-                                + (call.authorization().isPresent() ? ", and an `Authorization` header" : ""));
+            case RESTORE -> step.restore().map(restore -> request("POST $API/restores", restore));
+            case HTTP -> step.http().map(Runbook::hookRequest);
             case WAIT -> Optional.empty();
-            case APPROVAL -> Optional.of(request("POST /api/v1/operations/ID/confirm", Map.of("step", step.id())));
+            case APPROVAL ->
+                Optional.of(request("POST $API/operations/$ID/confirm", Map.of("step", step.id()))
+                        + " # only in an execution");
         };
     }
 
@@ -129,7 +133,7 @@ public final class Runbook {
         if (promotion.allowDataLoss()) {
             body.putAll(Map.of("allowDataLoss", true, "reason", "..."));
         }
-        return request("POST /api/v1/clusters/" + promotion.cluster() + "/" + kind.field(), body);
+        return request("POST $API/clusters/" + promotion.cluster() + "/" + kind.field(), body);
     }
 
     /** Returns the declared fields of region-service's {@code EvacuationPlan}. */
@@ -142,6 +146,18 @@ public final class Runbook {
     }
 
     private static String request(String line, Object body) {
-        return "`" + line + "` with `" + HoldfastJson.jsonMapper().writeValueAsString(body) + "`";
+        return "OPS -X " + line + " -d " + quote(HoldfastJson.jsonMapper().writeValueAsString(body));
+    }
+
+    /** Does not use {@code OPS}, which would send the operator's token to the receiver. */
+    private static String hookRequest(DrStep.HttpCall call) {
+        return "curl -fsS -H 'Content-Type: application/json' -H \"Idempotency-Key: manual-$(date +%s)\""
+                + (call.authorization().isPresent() ? " -H \"Authorization: ${HOOK_AUTHORIZATION:?}\" " : " ")
+                + quote(call.url()) + " -d "
+                + quote(HoldfastJson.jsonMapper().writeValueAsString(call.body().orElse(Map.of())));
+    }
+
+    private static String quote(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
     }
 }
