@@ -1,6 +1,7 @@
 package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.Page;
+import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -13,9 +14,11 @@ import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.maintenance.api.OperationView;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.RecoveryPlanner;
+import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.UnrecoverableTargetException;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -60,6 +63,8 @@ class RestoresController {
 
     private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(3);
 
+    private static final long UNREPORTED_WAL_BYTES = 256L << 20;
+
     private final ClusterStateStore store;
     private final ClusterAgentClient survey;
     private final JobClient jobs;
@@ -100,7 +105,7 @@ class RestoresController {
     }
 
     private RestoreView.RestorePlan plan(RestoreRequest request) {
-        record Input(List<Node> nodes, Node node, BackupLocation location, boolean sourceIsRunning, Instant now) {}
+        record Input(List<Node> nodes, Node node, BackupLocation location, Optional<Node> sourcePrimary, Instant now) {}
         Input input = store.read(view -> {
             RestoreOperations.define(view, request);
             ClusterSnapshot cluster = FailoverCommands.requirePostgresCluster(view, request.cluster());
@@ -110,8 +115,7 @@ class RestoresController {
                     RestoreOperations.sourceLocation(view, cluster, request.sourceCluster()),
                     view.clusterSnapshot(request.sourceCluster())
                             .flatMap(source -> BackupOperations.primaryNode(source)
-                                    .filter(primary -> BackupOperations.isHealthy(source, primary)))
-                            .isPresent(),
+                                    .filter(primary -> BackupOperations.isHealthy(source, primary))),
                     view.now());
         });
         request.target().time().filter(input.now()::isBefore).ifPresent(time -> {
@@ -121,11 +125,25 @@ class RestoresController {
         requireAgents(input.nodes());
         try {
             RecoveryPlanner planner = new RecoveryPlanner(jobs.catalog(List.of(input.node()), input.location()));
-            return RestoreView.RestorePlan.of(
-                    input.location(), planner.plan(request.target(), input.sourceIsRunning()));
+            boolean willBeArchived = input.sourcePrimary()
+                    .filter(primary -> mayHaveWritten(primary, request.target()))
+                    .isPresent();
+            return RestoreView.RestorePlan.of(input.location(), planner.plan(request.target(), willBeArchived));
         } catch (UnrecoverableTargetException e) {
             throw ProblemException.ofField(NOT_RECOVERABLE, "target", String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns false for an LSN that is well beyond the primary's last reported position. */
+    private boolean mayHaveWritten(Node primary, RecoveryTarget target) {
+        return target.lsn()
+                .flatMap(lsn -> Optional.ofNullable(
+                                survey.queryStatus(NodeAddresses.of(List.of(primary)), SURVEY_TIMEOUT)
+                                        .reports()
+                                        .get(primary.id()))
+                        .flatMap(AgentReport::position)
+                        .map(position -> lsn.isBefore(new Lsn(position.flushed().value() + UNREPORTED_WAL_BYTES))))
+                .orElse(true);
     }
 
     /** The cutover needs every agent, and would find that out only after a recovery that may take hours. */

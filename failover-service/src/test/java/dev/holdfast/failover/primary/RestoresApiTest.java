@@ -2,6 +2,7 @@ package dev.holdfast.failover.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.startsWith;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
@@ -120,6 +121,25 @@ class RestoresApiTest extends RecoveryApiTestBase {
                 .andExpect(jsonPath("$.operation.parameters.node").value(db + "-b"));
 
         assertThat(operationsOfType(BackupOperations.RESTORE)).isEmpty();
+    }
+
+    @Test
+    void dryRunRejectsLsnThatThePrimaryHasNotReached() throws Exception {
+        startCluster();
+
+        mvc.perform(request("?dryRun=true", ", \"target\": {\"lsn\": \"0/3000100\"}"))
+                .andExpect(status().isOk());
+        mvc.perform(request("?dryRun=true", ", \"target\": {\"lsn\": \"5/0\"}"))
+                .andExpect(jsonPath("$.code").value("target-not-recoverable"));
+    }
+
+    @Test
+    void namesTheFormatOfATargetTime() throws Exception {
+        startCluster();
+
+        mvc.perform(request("?dryRun=true", ", \"target\": {\"time\": \"2026-12-24 09:30:00+00\"}"))
+                .andExpect(status().isBadRequest())
+                .andExpect(jsonPath("$.errors[0].message").value(startsWith("must be an RFC 3339 time")));
     }
 
     @Test

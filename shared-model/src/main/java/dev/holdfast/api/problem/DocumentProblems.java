@@ -1,6 +1,7 @@
 package dev.holdfast.api.problem;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -73,6 +74,9 @@ public final class DocumentProblems {
         }
         if (type == Duration.class) {
             return "must be a number and a unit, such as \"500ms\", \"2s\" or \"5m\"";
+        }
+        if (type == Instant.class) {
+            return "must be an RFC 3339 time, such as \"2026-12-24T09:30:00Z\"";
         }
         if (type.isEnum()) {
             return "must be one of " + join(Arrays.stream(type.getEnumConstants()));
