@@ -337,12 +337,12 @@ final class QuickstartStack {
             5. Kill the current primary. A standby takes over, and no acknowledged row is lost. Read the report:
                  kill -9 "$(head -n 1 '%4$s'/"$(%2$s%1$s/api/v1/clusters/db/primary | sed 's/.*"primary":"\\([^"]*\\)".*/\\1/')"/data/postmaster.pid)"
                  %2$s%1$s/api/v1/failovers
-            6. Drop a table, and restore the database to the time before. Follow the restore, and then count the rows:
+            6. Drop a table, and restore the database to the time before. Wait for the restore, and count the rows:
                  %5$s
                  sql 'CREATE TABLE public.orders AS SELECT generate_series(1, 1000) AS id'
                  before=$(sql 'SELECT to_json(now())') && sql 'DROP TABLE orders'
-                 %2$s-H 'Content-Type: application/json' %1$s/api/v1/restores -d '{"cluster": "db", "confirm": "db", "target": {"time": '"$before"'}}'
-                 %2$s%1$s/api/v1/restores
+                 %2$s-H 'Content-Type: application/json' %1$s/api/v1/restores -d '{"cluster": "db", "confirm": "db", "target": {"time": '"$before"'}}'; echo
+                 until %2$s%1$s/api/v1/restores'?limit=1' | grep -oE '"outcome":"[^"]*"|"items":\\[]'; do sleep 2; done
                  sql 'SELECT count(*) FROM orders'
             7. Read the runbook of the sample DR plan, and check whether the plan would succeed:
                  %2$s%1$s/api/v1/dr-plans/%6$s/runbook

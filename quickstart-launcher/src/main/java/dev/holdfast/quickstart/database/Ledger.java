@@ -125,9 +125,13 @@ public final class Ledger {
                 }
             }
         }
-        return missing.isEmpty()
-                ? "all " + acknowledged.cardinality() + " acknowledged rows are present"
-                : missing.cardinality() + " acknowledged rows ARE MISSING: " + missing;
+        if (missing.isEmpty()) {
+            return "all " + acknowledged.cardinality() + " acknowledged rows are present";
+        }
+        // A loss is reported once, so that the rows that a restore discarded do not count against a later failover.
+        acknowledged.andNot(missing);
+        return "%d acknowledged rows ARE MISSING, from row %d to row %d"
+                .formatted(missing.cardinality(), missing.nextSetBit(0), missing.length() - 1);
     }
 
     private static void sleep(Duration duration) throws InterruptedException {

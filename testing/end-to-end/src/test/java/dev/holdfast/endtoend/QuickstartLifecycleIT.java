@@ -107,30 +107,10 @@ class QuickstartLifecycleIT {
 
         assertThat(shell(lines.get(16))).contains("promote");
         assertThat(shell(lines.get(17))).contains("promote", "READY");
-        dropAndRestoreTable(quickstart, lines.subList(10, 16));
-    }
-
-    /** The target is two timelines after the backup, because of the preceding switchover and failover. */
-    private static void dropAndRestoreTable(RunningQuickstart quickstart, List<String> lines) throws Exception {
-        String sql = lines.getFirst() + "; ";
-        assertThat(shell(sql + String.join(" && ", lines.subList(1, 4)))).contains("lastWalSegment");
-        await("the restore ends")
-                .atMost(Duration.ofMinutes(3))
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> quickstart
-                        .control()
-                        .get("/api/v1/restores")
-                        .at("/items/0/endedAt")
-                        .isString());
-        String restores = shell(lines.get(4));
-        assertThat(quickstart
-                        .control()
-                        .get("/api/v1/restores")
-                        .at("/items/0/state")
-                        .asString())
-                .as(restores)
-                .isEqualTo("SUCCEEDED");
-        assertThat(shell(sql + lines.get(5))).endsWith("1000\n");
+        // The target is two timelines after the backup, because of the preceding switchover and failover.
+        assertThat(shell(String.join("\n", lines.subList(10, 16))))
+                .contains("Restored backup")
+                .endsWith("1000\n");
     }
 
     /** Checks only the latest report, because the list may contain earlier ones. */
