@@ -1,6 +1,5 @@
 package dev.holdfast.agent;
 
-import dev.holdfast.model.backup.RecoveryTarget;
 import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryPlanner;
+import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.testing.BackupTools;
@@ -132,8 +132,11 @@ class BackupFaultsOnPostgresIT {
             Path hidden = Files.move(file, directory.resolve("hidden"));
             UUID job = UUID.randomUUID();
 
-            await().until(() -> node.api().runJob(job, node.request(location, verify())).detail(),
-                    "Waiting for the WAL of the former primary"::equals);
+            await().until(
+                            () -> node.api()
+                                    .runJob(job, node.request(location, verify()))
+                                    .detail(),
+                            "Waiting for the WAL of the former primary"::equals);
             Files.move(hidden, file);
 
             assertThat(node.run(job, location, verify()).state()).isEqualTo(JobStatus.State.SUCCEEDED);

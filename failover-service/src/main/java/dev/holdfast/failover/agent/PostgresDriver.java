@@ -1,10 +1,10 @@
 package dev.holdfast.failover.agent;
 
-import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -34,7 +34,8 @@ public final class PostgresDriver implements ClusterDriver {
     @Override
     public void track(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
         addresses = NodeAddresses.of(snapshot.nodes());
-        candidate = record.filter(known -> known.phase() == FailoverPhase.PROMOTING).map(known -> known.primaryState().primary());
+        candidate = record.filter(known -> known.phase() == FailoverPhase.PROMOTING)
+                .map(known -> known.primaryState().primary());
         statusPoller.track(
                 addresses.agents(),
                 record.map(known -> known.fencingToken().epoch()).orElse(0L));
@@ -48,7 +49,8 @@ public final class PostgresDriver implements ClusterDriver {
     /** After a takeover, the promotion may have timed out, and only the candidate can report that it has succeeded. */
     @Override
     public boolean hasPolledAllNodes() {
-        return statusPoller.hasPolledAllNodes() && candidate.filter(statusPoller::isAwaitingFirstResponse).isEmpty();
+        return statusPoller.hasPolledAllNodes()
+                && candidate.filter(statusPoller::isAwaitingFirstResponse).isEmpty();
     }
 
     @Override

@@ -66,6 +66,10 @@ public final class BackupQueries {
         try {
             catalog = jobs.catalog(BackupOperations.standbysFirst(stored.cluster()), location);
             problems.addAll(findCatalogProblems(catalog, location.settings()));
+            if (catalog.backups().isEmpty()
+                    && stored.lastBackup().map(Operation::state).equals(Optional.of(OperationState.SUCCEEDED))) {
+                problems.add("Backups were taken earlier. Unless the repository is new, check that it is mounted.");
+            }
         } catch (ProblemException e) {
             problems.add(e.detail());
         }

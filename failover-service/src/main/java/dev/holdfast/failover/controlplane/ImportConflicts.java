@@ -29,7 +29,7 @@ final class ImportConflicts {
                 || !existing.resources().isEmpty()) {
             throw new ProblemException(
                     STORE_NOT_EMPTY,
-                    ("The store has %d regions, %d clusters and %d other resources. Set merge=true to keep them and add"
+                    ("The store is not empty (regions: %d, clusters: %d, other resources: %d). Set merge=true to keep them and add"
                                     + " the rest of the snapshot, including anything deleted since the export.")
                             .formatted(
                                     existing.regions().size(),

@@ -236,7 +236,8 @@ class AgentStatusPollerTest {
                 return super.state(epoch, known, hold);
             }
         };
-        try (AgentStatusPoller slow = new AgentStatusPoller(CLUSTER, _ -> agent, Duration.ofHours(1), clock::get, () -> {})) {
+        try (AgentStatusPoller slow =
+                new AgentStatusPoller(CLUSTER, _ -> agent, Duration.ofHours(1), clock::get, () -> {})) {
             slow.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
 
             clock.addAndGet(Duration.ofSeconds(2).toNanos());

@@ -1,6 +1,5 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.agent.backup.storage.Progress;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
@@ -12,6 +11,7 @@ import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
@@ -146,12 +146,15 @@ final class BackupTasks implements JobRunner {
                 RecoveryTarget.LATEST
                         .withBackup(Optional.of(backup.label()))
                         .withTimeline(Optional.of(backup.timeline())));
-        return "Took %s backup %s: %d MB of data, %d MB in the repository."
+        return "Took %s backup %s: %d MB of data, %d MB in the repository.%s"
                 .formatted(
                         backup.type().name().toLowerCase(Locale.ROOT),
                         backup.label(),
                         backup.databaseBytes() >> 20,
-                        backup.repositoryBytes() >> 20);
+                        backup.repositoryBytes() >> 20,
+                        backup.type() == request.type()
+                                ? ""
+                                : " Other types need pgBackRest and a full backup since the last restore.");
     }
 
     /** Earlier backups may hold files of the data that a restore has replaced, so the next backup is a full one. */
@@ -339,7 +342,9 @@ final class BackupTasks implements JobRunner {
 
     private static boolean hasMissingWal(BackupCatalog catalog, BackupSettings settings) {
         return !catalog.backups().isEmpty()
-                && !new RecoveryPlanner(catalog).findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom()).isEmpty();
+                && !new RecoveryPlanner(catalog)
+                        .findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom())
+                        .isEmpty();
     }
 
     private boolean hasNewTimeline() throws PostgresException {

@@ -4,7 +4,6 @@ import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
-import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +11,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -168,7 +166,10 @@ public final class LeftoverWalArchiver {
         }
 
         private boolean wasRecentlyPromoted() throws PostgresException {
-            return local.walDirectory().timelineStartedAt(timeline).filter(clock.instant().minus(RECENT_PROMOTION)::isBefore).isPresent();
+            return local.walDirectory()
+                    .timelineStartedAt(timeline)
+                    .filter(clock.instant().minus(RECENT_PROMOTION)::isBefore)
+                    .isPresent();
         }
 
         private Deque<String> findMissingSegments() throws PostgresException, InterruptedException {

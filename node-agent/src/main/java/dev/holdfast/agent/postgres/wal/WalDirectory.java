@@ -1,7 +1,5 @@
 package dev.holdfast.agent.postgres.wal;
 
-import java.nio.file.NoSuchFileException;
-import java.time.Instant;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.postgres.DivergedWal;
@@ -12,8 +10,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -272,6 +272,8 @@ public final class OperationDecider<A> {
                                                 .orElse(step.id()),
                                         step.detail()))
                         .collect(Collectors.joining(" "));
-        return (cause + " " + rules.describeSubject()).strip();
+        String subject = rules.describeSubject();
+        // The detail of a step can be an error message without a final period.
+        return (cause + (cause.isEmpty() || cause.endsWith(".") || subject.isEmpty() ? " " : ". ") + subject).strip();
     }
 }
