@@ -27,7 +27,14 @@ class LatencyBalancingIT {
     @BeforeEach
     void start(@TempDir Path directory) {
         gateway = TestGateway.start(directory);
-        gateway.declare(TestSettings.with(new Balancing(BalancingPolicy.LEAST_REQUEST, Optional.empty(), 50)), nodes);
+        var settings = TestSettings.with(new Balancing(BalancingPolicy.LEAST_REQUEST, Optional.empty(), 50));
+        // The first request of a JVM can take seconds, which would count as the latency of a node under test.
+        try (TestNode first = new TestNode("warm-up")) {
+            gateway.declare(settings, List.of(first));
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+            gateway.deleteClusters();
+        }
+        gateway.declare(settings, nodes);
     }
 
     @AfterEach
