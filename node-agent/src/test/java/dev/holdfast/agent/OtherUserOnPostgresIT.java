@@ -55,7 +55,7 @@ class OtherUserOnPostgresIT {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.holdfast.agent.FailoverOnPostgresIT#programs")
+    @MethodSource("dev.holdfast.agent.FailoverOnPostgresIT#binDirs")
     void dataBelongsToConfiguredUserOrDirectoryOwner(Path binDirUnderTest) throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDirUnderTest).with(RUN_AS, USER);
                 AgentUnderTest b = new AgentUnderTest("db-2", directory, binDirUnderTest)) {
