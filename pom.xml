@@ -16,7 +16,7 @@
   <name>Holdfast</name>
   <description>A high-availability control plane for services and PostgreSQL databases</description>
 
-  <!-- Those whose tests take longest begin first. -->
+  <!-- The modules with the longest tests start first. -->
   <modules>
     <module>testing/support</module>
     <module>shared-model</module>
@@ -40,8 +40,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- 4.2.19's native transports cannot be had; see docs/adr/0001-technology-stack.md. -->
-    <!-- Reactor Netty 1.3.8 leaks answers whose client is gone. -->
+    <!-- The native transports of 4.2.19 are unavailable; see docs/adr/0001-technology-stack.md. -->
+    <!-- Reactor Netty 1.3.8 leaks responses after their client disconnects. -->
     <reactor-bom.version>2025.0.9</reactor-bom.version>
     <netty.version>4.2.18.Final</netty.version>
     <spring-cloud.version>2025.1.2</spring-cloud.version>
@@ -91,7 +91,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Before the Spring Cloud BOM: the version that BOM names cannot be had in full. -->
+      <!-- Imported before the Spring Cloud BOM, whose version has unavailable artifacts. -->
       <dependency>
         <groupId>org.springframework.cloud</groupId>
         <artifactId>spring-cloud-kubernetes-dependencies</artifactId>
@@ -177,13 +177,13 @@
         <artifactId>dnsjava</artifactId>
         <version>${dnsjava.version}</version>
       </dependency>
-      <!-- Regular expressions that users give and strangers' answers meet: it never backtracks. -->
+      <!-- Matches user-supplied regular expressions against responses in linear time. -->
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
       </dependency>
-      <!-- Helm itself, as a library of some 30 MB for the system that the build runs on. -->
+      <!-- Helm as a native library of about 30 MB, for the platform of the build. -->
       <dependency>
         <groupId>com.marcnuri.helm-java</groupId>
         <artifactId>helm-java</artifactId>

@@ -15,13 +15,13 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Its installations of the whole suite, and the faults. -->
+    <!-- Provides complete installations and fault injection. -->
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>end-to-end-tests</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The store, which a benchmark of a gateway alone writes itself. What it logs nobody reads. -->
+    <!-- Gateway benchmarks write to the store directly, and discard its logs. -->
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>platform-core</artifactId>
@@ -68,7 +68,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The parts of the services that JMH measures, and what these need besides. -->
+    <!-- The parts of the services that JMH measures, and their dependencies. -->
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>gateway-service</artifactId>
@@ -101,7 +101,7 @@
       <groupId>io.github.resilience4j</groupId>
       <artifactId>resilience4j-circuitbreaker</artifactId>
       <exclusions>
-        <!-- None of its classes needs it. -->
+        <!-- Declared but unused. -->
         <exclusion>
           <groupId>org.jetbrains.kotlin</groupId>
           <artifactId>*</artifactId>

@@ -167,7 +167,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The service's own jar can't be a dependency, for Spring Boot moves its classes; benchmarks measures this part of it. -->
+      <!-- A plain jar for the benchmarks, because a repackaged Spring Boot jar cannot be a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -101,7 +101,7 @@
 
   <build>
     <plugins>
-      <!-- The service's own jar can't be a dependency, for Spring Boot moves its classes; simulation-tests runs this part of it. -->
+      <!-- A plain jar for the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

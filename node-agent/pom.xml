@@ -23,7 +23,7 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
-    <!-- The driver's classes carry these annotations; the compiler warns when it can't read them. -->
+    <!-- The JDBC driver uses these annotations, and javac warns if they are missing. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
@@ -31,7 +31,7 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- Keeps a few sessions with the node's own server. Unlike other pools it says at once that the server is down. -->
+    <!-- Pools connections to the local server. Unlike other pools, it fails immediately if the server is down. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-dbcp2</artifactId>
@@ -81,7 +81,7 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <executions>
-          <!-- An agent starts in two thirds of the time when its beans are worked out here; see docs/reference/node-agent.md. -->
+          <!-- Ahead-of-time processing shortens the agent's startup by a third; see docs/reference/node-agent.md. -->
           <execution>
             <id>process-aot</id>
             <goals>
@@ -94,7 +94,7 @@
   </build>
 
   <profiles>
-    <!-- Runs a whole failover on every major version that the agent is for; see CONTRIBUTING.md. -->
+    <!-- Runs a failover on every supported major version; see CONTRIBUTING.md. -->
     <profile>
       <id>postgres-versions</id>
       <activation>

@@ -36,7 +36,7 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <exclusions>
-        <!-- The JDK's client does, and brings no second Netty. -->
+        <!-- Replaced by the JDK HTTP client, which avoids a second Netty. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx</artifactId>
@@ -105,7 +105,7 @@
 
   <build>
     <plugins>
-      <!-- The service's own jar can't be a dependency, for Spring Boot moves its classes; simulation-tests runs this part of it. -->
+      <!-- A plain jar for the simulations, because a repackaged Spring Boot jar cannot be a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

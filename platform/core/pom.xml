@@ -37,7 +37,7 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
-    <!-- The driver's classes carry these annotations; the compiler warns when it can't read them. -->
+    <!-- The JDBC driver uses these annotations, and javac warns if they are missing. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>

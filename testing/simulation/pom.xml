@@ -13,7 +13,7 @@
   <description>The deciders that run in production, under seeded faults in simulated time</description>
 
   <properties>
-    <!-- Thousands of simulated hours: here the thorough compiler pays. -->
+    <!-- The simulations run long enough to benefit from C2. -->
     <tests.jit/>
   </properties>
 
@@ -80,7 +80,7 @@
 
   <build>
     <plugins>
-      <!-- There are tests only; javac is told of the folder of main classes all the same. -->
+      <!-- The module has no main classes, but javac is given their directory. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
