@@ -379,7 +379,7 @@ class InstanceManagerIT {
 
     @Test
     void reportsMissingExecutable() {
-        agent.run(ID, spec(files.serve("/shop.sh", ""), List.of("no-such-program", "{artifact}")));
+        agent.run(ID, spec(files.serve("/shop.sh", ""), List.of("/no-such-program", "{artifact}")));
 
         assertThat(await(State.RESTARTING).detail())
                 .hasValueSatisfying(reason -> assertThat(reason).contains("status 127", "no-such-program"));
