@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>spring-cloud-gateway-peer</artifactId>
-  <name>Spring Cloud Gateway by itself, to compare with</name>
+  <name>Spring Cloud Gateway baseline</name>
 
   <dependencies>
     <dependency>
