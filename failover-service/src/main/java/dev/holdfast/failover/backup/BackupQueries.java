@@ -9,7 +9,6 @@ import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.RecoveryPlanner;
-import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
@@ -113,8 +112,7 @@ public final class BackupQueries {
     private static List<String> findCatalogProblems(BackupCatalog catalog, BackupSettings settings) {
         return catalog.backups().isEmpty()
                 ? List.of(NO_BACKUP)
-                : new RecoveryPlanner(catalog)
-                        .findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom());
+                : new RecoveryPlanner(catalog).findMissingRetainedWal(settings);
     }
 
     /** The primary comes first, because it initializes the repository. Returns its status. */

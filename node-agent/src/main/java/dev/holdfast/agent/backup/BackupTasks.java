@@ -332,19 +332,12 @@ final class BackupTasks implements JobRunner {
     private BackupCatalog listForRecovery(Repository repository, BackupSettings settings, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
-        while (hasMissingWal(catalog, settings) && hasNewTimeline()) {
+        while (!new RecoveryPlanner(catalog).findMissingRetainedWal(settings).isEmpty() && hasNewTimeline()) {
             progress.report("Waiting for the WAL of the former primary");
             local.poller().sleep(LISTING_INTERVAL);
             catalog = repository.list();
         }
         return catalog;
-    }
-
-    private static boolean hasMissingWal(BackupCatalog catalog, BackupSettings settings) {
-        return !catalog.backups().isEmpty()
-                && !new RecoveryPlanner(catalog)
-                        .findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom())
-                        .isEmpty();
     }
 
     private boolean hasNewTimeline() throws PostgresException {

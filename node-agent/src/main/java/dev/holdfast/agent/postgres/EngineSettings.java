@@ -1,6 +1,6 @@
 package dev.holdfast.agent.postgres;
 
-import dev.holdfast.agent.process.Shell;
+import dev.holdfast.model.backup.Shell;
 import dev.holdfast.model.id.NodeId;
 import java.nio.file.Files;
 import java.nio.file.Path;

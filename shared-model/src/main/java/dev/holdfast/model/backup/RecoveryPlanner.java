@@ -274,4 +274,11 @@ public final class RecoveryPlanner {
                 ? "No point in time is recoverable."
                 : "Choose a target from " + String.join(" or from ", windows) + ".";
     }
+
+    /** Describes the gaps in the WAL that retention keeps continuous. A repository without backups has none. */
+    public List<String> findMissingRetainedWal(BackupSettings settings) {
+        return catalog.backups().isEmpty()
+                ? List.of()
+                : findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom());
+    }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrStep;
+import dev.holdfast.model.backup.Shell;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.Map;
 import java.util.Optional;
@@ -146,18 +147,15 @@ public final class Runbook {
     }
 
     private static String request(String line, Object body) {
-        return "OPS -X " + line + " -d " + quote(HoldfastJson.jsonMapper().writeValueAsString(body));
+        return "OPS -X " + line + " -d " + Shell.quote(HoldfastJson.jsonMapper().writeValueAsString(body));
     }
 
     /** Does not use {@code OPS}, which would send the operator's token to the receiver. */
     private static String hookRequest(DrStep.HttpCall call) {
         return "curl -fsS -H 'Content-Type: application/json' -H \"Idempotency-Key: manual-$(date +%s)\""
                 + (call.authorization().isPresent() ? " -H \"Authorization: ${HOOK_AUTHORIZATION:?}\" " : " ")
-                + quote(call.url()) + " -d "
-                + quote(HoldfastJson.jsonMapper().writeValueAsString(call.body().orElse(Map.of())));
-    }
-
-    private static String quote(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
+                + Shell.quote(call.url()) + " -d "
+                + Shell.quote(
+                        HoldfastJson.jsonMapper().writeValueAsString(call.body().orElse(Map.of())));
     }
 }

@@ -1,6 +1,6 @@
-package dev.holdfast.agent.process;
+package dev.holdfast.model.backup;
 
-/** Builds POSIX shell code. */
+/** Builds POSIX shell code for archive scripts and recovery runbooks. */
 public final class Shell {
 
     private Shell() {}
