@@ -103,9 +103,13 @@ class HelmInstallIT {
                     + " --sort-by=.metadata.creationTimestamp | tail -n 1");
             String node = kubectl("exec " + gateway + " -- bash -c 'curl -sN localhost:8080/slow?ms=8000 &>/tmp/slow &"
                     + " until grep begins /tmp/slow; do sleep 0.1; done' | cut -d' ' -f1");
-            runOperation(installation.control(), "/api/v1/nodes/" + node + "/drain");
+            installation
+                    .control()
+                    .awaitSuccess(installation.control().post("/api/v1/nodes/" + node + "/drain"), TIMEOUT);
             assertThat(kubectl("exec " + gateway + " -- cat /tmp/slow")).contains(node + " ends");
-            runOperation(installation.control(), "/api/v1/nodes/" + node + "/enable");
+            installation
+                    .control()
+                    .awaitSuccess(installation.control().post("/api/v1/nodes/" + node + "/enable"), TIMEOUT);
         });
     }
 
@@ -229,14 +233,6 @@ class HelmInstallIT {
     private void duringOutage(String pod, String command) throws Exception {
         kubectl("exec " + pod + " -- bash -c '(while curl -ksm 5 https://kubernetes.default.svc; do sleep 0.5; done; "
                 + command + ") &>/dev/null &'");
-    }
-
-    private static void runOperation(ControlApi control, String path) throws Exception {
-        String operation = "/api/v1/operations/" + control.post(path).path("id").asString();
-        await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(control.get(operation).path("state").asString())
-                                .isEqualTo("SUCCEEDED"));
     }
 
     private Installation connect() throws Exception {

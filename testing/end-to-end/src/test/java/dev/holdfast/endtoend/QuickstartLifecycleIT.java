@@ -2,6 +2,7 @@ package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import dev.holdfast.quickstart.port.Ports;
@@ -108,9 +109,12 @@ class QuickstartLifecycleIT {
         assertThat(shell(lines.get(16))).contains("promote");
         assertThat(shell(lines.get(17))).contains("promote", "READY");
         // The target is two timelines after the backup, because of the preceding switchover and failover.
-        assertThat(shell(String.join("\n", lines.subList(10, 16))))
+        assertThat(assertTimeoutPreemptively(
+                        Duration.ofMinutes(3), () -> shell(String.join("\n", lines.subList(10, 16)))))
                 .contains("Restored backup")
                 .endsWith("1000\n");
+        JsonNode restore = quickstart.control().get("/api/v1/restores").at("/items/0");
+        assertThat(restore.path("state").asString()).isEqualTo("SUCCEEDED");
     }
 
     /** Checks only the latest report, because the list may contain earlier ones. */
