@@ -9,7 +9,7 @@ FROM ${JDK_IMAGE} AS sources
 WORKDIR /context
 COPY . ./
 RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main \
-    docs/openapi.yaml /source
+    docs/openapi.yaml docs/runbooks /source
 
 FROM ${JDK_IMAGE} AS build
 COPY deploy/images/prepare-base /usr/local/sbin/

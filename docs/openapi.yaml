@@ -19,6 +19,8 @@ tags:
   description: "Add, change and remove individual nodes."
 - name: "Health"
   description: "Find out why a node is healthy or unhealthy."
+- name: "Alerts"
+  description: "See what needs attention, silence alerts and tune their rules."
 - name: "Operations"
   description: "Drain, enable and restart nodes, and track progress."
 - name: "Failover"
@@ -56,6 +58,334 @@ tags:
 - name: "Gateway"
   description: "Inspect the routing state and counters of one gateway."
 paths:
+  /api/v1/alert-rules:
+    get:
+      tags:
+      - "Alerts"
+      summary: "List alert rules"
+      description: "Returns all rules on one page."
+      operationId: "listAlertRules"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageAlertRulesControllerAlertRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/alert-rules/{id}:
+    get:
+      tags:
+      - "Alerts"
+      summary: "Get an alert rule"
+      operationId: "getAlertRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "DISK_SPACE_LOW"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+        description: "Rule ID."
+        example: "REPLICATION_LAG"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlertRulesControllerAlertRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Alerts"
+      summary: "Change an alert rule"
+      description: "An absent field has its default, so `{}` resets the rule. A new severity applies to new alerts."
+      operationId: "putAlertRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "DISK_SPACE_LOW"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+        description: "Rule ID."
+        example: "REPLICATION_LAG"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AlertRulesControllerAlertRuleDeclaration"
+            example:
+              threshold: 268435456
+              pendingPeriod: "5m"
+        required: true
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlertRulesControllerAlertRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/alerts:
+    get:
+      tags:
+      - "Alerts"
+      summary: "List alerts"
+      description: "Lists the firing alerts, or those that resolved in the last 30 days, newest first."
+      operationId: "listAlerts"
+      parameters:
+      - name: "state"
+        in: "query"
+        description: "Selects firing or resolved alerts."
+        required: false
+        schema:
+          type: "string"
+          default: "FIRING"
+          enum:
+          - "FIRING"
+          - "RESOLVED"
+      - name: "severity"
+        in: "query"
+        description: "Filters by severity."
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "WARNING"
+          - "CRITICAL"
+      - name: "rule"
+        in: "query"
+        description: "Filters by rule."
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "DISK_SPACE_LOW"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int64"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageAlertView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/alerts/{id}:
+    get:
+      tags:
+      - "Alerts"
+      summary: "Get an alert"
+      operationId: "getAlert"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+        description: "Alert ID, from the list of alerts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlertView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/alerts/{id}/acknowledge:
+    post:
+      tags:
+      - "Alerts"
+      summary: "Acknowledge an alert"
+      description: "Shows others that the caller is working on the alert. It keeps firing; create a silence to stop notifications."
+      operationId: "acknowledgeAlert"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+        description: "Alert ID, from the list of alerts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AlertsControllerAcknowledgeRequest"
+            example:
+              comment: "Replacing the disk"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlertView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
   /api/v1/applications:
     get:
       tags:
@@ -6136,6 +6466,155 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
+  /api/v1/silences:
+    get:
+      tags:
+      - "Alerts"
+      summary: "List silences"
+      description: "Returns all active silences on one page, oldest first."
+      operationId: "listSilences"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSilence"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    post:
+      tags:
+      - "Alerts"
+      summary: "Silence alerts"
+      description: "Matching alerts still fire and are listed, but are not delivered until the silence ends."
+      operationId: "createSilence"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SilencesControllerSilenceRequest"
+            example:
+              labels:
+                node: "node-1"
+              duration: "2h"
+              reason: "Disk replacement"
+        required: true
+      responses:
+        "201":
+          description: "The new silence"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Silence"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/silences/{id}:
+    get:
+      tags:
+      - "Alerts"
+      summary: "Get a silence"
+      operationId: "getSilence"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+        description: "Silence ID, returned when the silence is created."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Silence"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Alerts"
+      summary: "End a silence"
+      description: "The alerts that it withheld are delivered if they still fire."
+      operationId: "deleteSilence"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+        description: "Silence ID, returned when the silence is created."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Ended"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
   /api/v1/snapshots:
     get:
       tags:
@@ -6695,6 +7174,169 @@ components:
             type: "string"
             example: "16/B374D848"
           description: "Flush LSN of each connected standby, by node ID."
+    AlertAcknowledgement:
+      type: "object"
+      properties:
+        by:
+          type: "string"
+          description: "Name of the caller."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Time of the acknowledgement."
+        comment:
+          type: "string"
+          description: "Comment for other operators."
+    AlertRulesControllerAlertRuleDeclaration:
+      type: "object"
+      properties:
+        enabled:
+          type: "boolean"
+          description: "Whether the rule fires. Default `true`."
+        severity:
+          type: "string"
+          enum:
+          - "WARNING"
+          - "CRITICAL"
+          description: "Severity of new alerts. The default depends on the rule."
+        pendingPeriod:
+          type: "string"
+          example: "500ms"
+          description: "How long the condition must hold before the alert fires, up to `7d`. The default depends on the rule."
+        threshold:
+          type: "integer"
+          format: "int64"
+          description: "Threshold in the rule's unit, only for a rule that has a unit. The default depends on the rule."
+    AlertRulesControllerAlertRuleView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "DISK_SPACE_LOW"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "Rule ID."
+        description:
+          type: "string"
+          description: "Condition that the rule detects."
+        enabled:
+          type: "boolean"
+          description: "Whether the rule fires."
+        severity:
+          type: "string"
+          enum:
+          - "WARNING"
+          - "CRITICAL"
+          description: "Severity of new alerts."
+        pendingPeriod:
+          type: "string"
+          example: "500ms"
+          description: "How long the condition must hold before the alert fires."
+        threshold:
+          type: "integer"
+          format: "int64"
+          description: "Threshold in `unit`. Absent if the rule has none."
+        unit:
+          type: "string"
+          enum:
+          - "NONE"
+          - "PERCENT"
+          - "BYTES"
+          - "HOURS"
+          - "DAYS_LEFT"
+          description: "Unit of the threshold. `DAYS_LEFT` fires below the threshold, and the others at or above it."
+        runbookUrl:
+          type: "string"
+          description: "Link to the rule's runbook."
+    AlertView:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+          description: "ID of this occurrence. A condition that returns gets a new ID."
+        rule:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "DISK_SPACE_LOW"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "Rule that fired."
+        state:
+          type: "string"
+          enum:
+          - "FIRING"
+          - "RESOLVED"
+          description: "Whether the condition still holds."
+        severity:
+          type: "string"
+          enum:
+          - "WARNING"
+          - "CRITICAL"
+          description: "Severity of the rule when the alert fired."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Affected resource, by `region`, `cluster`, `node`, `plan` or `component`."
+        summary:
+          type: "string"
+          description: "Description of the condition when the alert fired."
+        runbookUrl:
+          type: "string"
+          description: "Link to the rule's runbook."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "When the condition began."
+        resolvedAt:
+          type: "string"
+          format: "date-time"
+          description: "When the alert resolved. Absent while it fires."
+        acknowledgement:
+          $ref: "#/components/schemas/AlertAcknowledgement"
+          description: "Who is working on the alert, if anyone."
+        silencedBy:
+          type: "array"
+          items:
+            type: "integer"
+            format: "int64"
+          description: "IDs of the active silences that match a firing alert."
+    AlertsControllerAcknowledgeRequest:
+      type: "object"
+      properties:
+        comment:
+          type: "string"
+          description: "Comment for other operators. None by default."
     ApplicationScale:
       type: "object"
       properties:
@@ -10073,6 +10715,28 @@ components:
         detail:
           type: "string"
           description: "Human-readable progress."
+    PageAlertRulesControllerAlertRuleView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/AlertRulesControllerAlertRuleView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageAlertView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/AlertView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
     PageApplicationView:
       type: "object"
       properties:
@@ -10245,6 +10909,17 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/SafetyRuleView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageSilence:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Silence"
           description: "Items on this page."
         next:
           type: "string"
@@ -11974,6 +12649,100 @@ components:
           type: "string"
           example: "500ms"
           description: "Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`)."
+    Silence:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+          description: "Silence ID."
+        rule:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "DISK_SPACE_LOW"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "Rule that is silenced. Absent if all rules are."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Labels that an alert must have."
+        reason:
+          type: "string"
+          description: "Reason."
+        createdBy:
+          type: "string"
+          description: "Name of the caller who created the silence."
+        startsAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endsAt:
+          type: "string"
+          format: "date-time"
+          description: "End time."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change."
+    SilencesControllerSilenceRequest:
+      type: "object"
+      properties:
+        rule:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "DISK_SPACE_LOW"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "Rule to silence. All rules by default."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Labels that an alert must have: `region`, `cluster`, `node`, `plan` or `component`. Required without a rule."
+        duration:
+          type: "string"
+          example: "500ms"
+          description: "How long the silence lasts, up to `365d`."
+        reason:
+          type: "string"
+          maxLength: 500
+          minLength: 0
+          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
+          description: "Reason, shown to other operators."
+      required:
+      - "duration"
+      - "reason"
     SnapshotImportView:
       type: "object"
       properties:

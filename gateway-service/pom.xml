@@ -160,6 +160,7 @@
                   <directory>../docs</directory>
                   <includes>
                     <include>openapi.yaml</include>
+                    <include>runbooks/*.md</include>
                   </includes>
                 </resource>
               </resources>

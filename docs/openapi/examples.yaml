@@ -54,6 +54,13 @@ operations:
     body: {adminState: DRAINING, reason: Disk replacement}
   deleteNode: {path: {id: node-5}}
 
+  acknowledgeAlert:
+    body: {comment: Replacing the disk}
+  putAlertRule:
+    body: {threshold: 268435456, pendingPeriod: 5m}
+  createSilence:
+    body: {labels: {node: node-1}, duration: 2h, reason: Disk replacement}
+
   drainNode:
     body: {timeout: 30s, reason: Disk replacement}
   startNodeMaintenance:

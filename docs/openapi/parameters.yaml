@@ -2,6 +2,8 @@
 
 # By the preceding path segment.
 path:
+  alert-rules: {description: Rule ID., example: REPLICATION_LAG}
+  alerts: {description: "Alert ID, from the list of alerts."}
   applications: {description: Application ID., example: shop}
   clusters: {description: Cluster ID., example: sample}
   deployments: {description: "Deployment ID, returned when the deployment starts."}
@@ -17,6 +19,7 @@ path:
   restores: {description: "Operation ID, returned when the restore starts."}
   routing-controls: {description: Region ID., example: local}
   safety-rules: {description: Safety rule ID., example: change-window}
+  silences: {description: "Silence ID, returned when the silence is created."}
   snapshots: {description: Cluster ID., example: db}
   "{cluster}": {description: Snapshot name., example: before-upgrade}
   "{region}": {description: Cluster ID., example: sample}

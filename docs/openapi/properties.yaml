@@ -847,6 +847,7 @@ MirrorSettings:
   percent: Percentage of requests mirrored. Defaults to `100`.
 
 NodeConditions:
+  diskUsedPercent: Usage of the file system of the data or the WAL, whichever is fuller. Absent if unknown.
   writesStalledFor: Time for which storage has completed no write. Absent until the agent's write timeout has passed.
   applyDelay: Value of `recovery_min_apply_delay`.
   logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
@@ -1622,3 +1623,56 @@ WebhookSettings:
   timing: Timeouts of the failover phases.
   flapping: Limit on repeated automatic failovers.
   hooks: HTTP hooks called before or after a failover or switchover. Defaults to none.
+
+AlertView:
+  id: ID of this occurrence. A condition that returns gets a new ID.
+  rule: Rule that fired.
+  state: Whether the condition still holds.
+  severity: Severity of the rule when the alert fired.
+  labels: "Affected resource, by `region`, `cluster`, `node`, `plan` or `component`."
+  summary: Description of the condition when the alert fired.
+  runbookUrl: Link to the rule's runbook.
+  startedAt: When the condition began.
+  resolvedAt: When the alert resolved. Absent while it fires.
+  acknowledgement: Who is working on the alert, if anyone.
+  silencedBy: IDs of the active silences that match a firing alert.
+
+AlertAcknowledgement:
+  by: Name of the caller.
+  at: Time of the acknowledgement.
+  comment: Comment for other operators.
+
+AlertsControllerAcknowledgeRequest:
+  comment: Comment for other operators. None by default.
+
+AlertRulesControllerAlertRuleDeclaration:
+  enabled: Whether the rule fires. Default `true`.
+  severity: Severity of new alerts. The default depends on the rule.
+  pendingPeriod: How long the condition must hold before the alert fires, up to `7d`. The default depends on the rule.
+  threshold: Threshold in the rule's unit, only for a rule that has a unit. The default depends on the rule.
+
+AlertRulesControllerAlertRuleView:
+  id: Rule ID.
+  description: Condition that the rule detects.
+  enabled: Whether the rule fires.
+  severity: Severity of new alerts.
+  pendingPeriod: How long the condition must hold before the alert fires.
+  threshold: Threshold in `unit`. Absent if the rule has none.
+  unit: Unit of the threshold. `DAYS_LEFT` fires below the threshold, and the others at or above it.
+  runbookUrl: Link to the rule's runbook.
+
+SilencesControllerSilenceRequest:
+  rule: Rule to silence. All rules by default.
+  labels: "Labels that an alert must have: `region`, `cluster`, `node`, `plan` or `component`. Required without a rule."
+  duration: How long the silence lasts, up to `365d`.
+  reason: Reason, shown to other operators.
+
+Silence:
+  id: Silence ID.
+  rule: Rule that is silenced. Absent if all rules are.
+  labels: Labels that an alert must have.
+  reason: Reason.
+  createdBy: Name of the caller who created the silence.
+  startsAt: Start time.
+  endsAt: End time.
+  version: Revision of the last change.

@@ -35,6 +35,17 @@ postgresClusters: {}
 # DR plans by ID, each as the body of PUT /api/v1/dr-plans/{id}.
 drPlans: {}
 
+alerts:
+  # Names this installation in notifications. Default: the release's name.
+  installation: ""
+  # The control Service as operators reach it, for links to the console and the runbooks.
+  externalUrl: http://127.0.0.1:9000
+  # Receivers by name. Each has a type (alertmanager, webhook or slack), and a url or a urlSecret.
+  #   on-call: {type: alertmanager, url: "http://alertmanager-operated.monitoring.svc:9093"}
+  #   chat: {type: slack, urlSecret: {name: slack, key: url}, minSeverity: critical}
+  #   tickets: {type: webhook, url: "https://tickets.example.com/hook", signingSecret: {name: tickets, key: hmac}}
+  receivers: {}
+
 postgresDefaults:
   # With quorum durability, at least the number of synchronous standbys plus two.
   replicas: 3

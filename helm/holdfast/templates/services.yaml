@@ -16,6 +16,22 @@ holdfast:
       id: ${POD_NAME}
       location: ${NODE_NAME}
       declared: {{ .values.replicas }}
+  alerts:
+    installation: {{ $values.alerts.installation | default (.root.Release.Name | replace "." "-") | quote }}
+    external-url: {{ quote $values.alerts.externalUrl }}
+    {{- with $values.alerts.receivers }}
+    receivers:
+      {{- range $name, $receiver := . }}
+      {{- $variable := print "RECEIVER_" ($name | upper | replace "-" "_") }}
+      {{ quote $name }}:
+        type: {{ $receiver.type }}
+        url: {{ $receiver.url | default (printf "${%s_URL}" $variable) | quote }}
+        min-severity: {{ $receiver.minSeverity | default "warning" }}
+        {{- if $receiver.signingSecret }}
+        secret: {{ printf "${%s_SECRET}" $variable }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
   {{- else }}
   discovery:
     type: kubernetes
@@ -71,6 +87,15 @@ container:
     {{- if eq .component "health" }}
     - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
     - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+    {{- range $name, $receiver := $values.alerts.receivers }}
+    {{- $variable := print "RECEIVER_" ($name | upper | replace "-" "_") }}
+    {{- with $receiver.urlSecret }}
+    {{- include "holdfast.secretEnv" (list (print $variable "_URL") .name .key) | nindent 4 }}
+    {{- end }}
+    {{- with $receiver.signingSecret }}
+    {{- include "holdfast.secretEnv" (list (print $variable "_SECRET") .name .key) | nindent 4 }}
+    {{- end }}
+    {{- end }}
     {{- else }}
     {{- $token := eq .component "gateway" | ternary "gateway-token" "service-token" }}
     {{- include "holdfast.secretEnv" (list "HOLDFAST_ACCESS_SERVICETOKEN" $auth $token) | nindent 4 }}

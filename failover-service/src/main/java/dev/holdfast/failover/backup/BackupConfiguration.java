@@ -67,8 +67,13 @@ class BackupConfiguration {
     }
 
     @Bean
+    BackupSignals backupSignals() {
+        return new BackupSignals();
+    }
+
+    @Bean
     Controller<ClusterId> backupReconciler(
-            ReconcilerRuntime runtime, ClusterStateReplica replica, BackupQueries queries, JobClient jobs) {
+            ReconcilerRuntime runtime, ClusterStateReplica replica, BackupQueries queries, JobClient jobs, BackupSignals signals) {
         Controller<ClusterId> controller = runtime.newController(
                 new ControllerOptions("backups", ControllerOptions.WORKER_PER_KEY, LEASE, RETRY_INTERVAL),
                 new BackupReconciler(
@@ -76,7 +81,7 @@ class BackupConfiguration {
                         replica::state,
                         queries,
                         jobs,
-                        new BackupMetrics(runtime.meters()),
+                        new BackupMetrics(runtime.meters()), signals,
                         UUID::randomUUID));
         // Listing a repository starts processes on the agents, which must not compete with a failover.
         replica.onClusterChange(id -> {

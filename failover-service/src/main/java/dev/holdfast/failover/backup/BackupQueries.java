@@ -26,6 +26,7 @@ import org.springframework.web.client.RestClientException;
 public final class BackupQueries {
 
     static final String NO_BACKUP = "The repository has no backup yet.";
+    static final String VERIFICATION_FAILED = "The last verification failed. ";
 
     private final ClusterStateStore store;
     private final JobClient jobs;
@@ -80,7 +81,7 @@ public final class BackupQueries {
                 .lastVerification()
                 .filter(report -> !report.problems().isEmpty())
                 .ifPresent(
-                        report -> problems.add("The last verification failed. " + String.join(" ", report.problems())));
+                        report -> problems.add(VERIFICATION_FAILED + String.join(" ", report.problems())));
         return new BackupStatus(
                 id,
                 location.settings().repository().location(),

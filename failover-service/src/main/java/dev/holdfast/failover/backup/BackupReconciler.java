@@ -1,5 +1,6 @@
 package dev.holdfast.failover.backup;
 
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.model.backup.BackupType;
@@ -52,6 +53,7 @@ final class BackupReconciler implements Reconciler<ClusterId> {
     private final BackupQueries queries;
     private final JobClient jobs;
     private final BackupMetrics metrics;
+    private final BackupSignals signals;
     private final Supplier<UUID> ids;
     private final Map<ClusterId, Instant> problemsSince = new ConcurrentHashMap<>();
 
@@ -64,12 +66,14 @@ final class BackupReconciler implements Reconciler<ClusterId> {
             BackupQueries queries,
             JobClient jobs,
             BackupMetrics metrics,
+ BackupSignals signals,
             Supplier<UUID> ids) {
         this.store = store;
         this.cache = cache;
         this.queries = queries;
         this.jobs = jobs;
         this.metrics = metrics;
+this.signals = signals;
         this.ids = ids;
     }
 
@@ -100,12 +104,14 @@ final class BackupReconciler implements Reconciler<ClusterId> {
     @Override
     public Duration reconcile(ClusterId id, ReconcileContext context) {
         Optional<ClusterSnapshot> cluster = store.read(view -> view.clusterSnapshot(id));
-        if (cluster.flatMap(snapshot -> snapshot.cluster().settings().backup()).isEmpty()) {
+        Optional<BackupSettings> settings = cluster.flatMap(snapshot -> snapshot.cluster().settings().backup());
+        if (settings.isEmpty()) {
             return disable(id, cluster, context);
         }
         BackupStatus status = queries.status(id);
         metrics.update(status);
         Instant now = store.read(StateView::now);
+signals.update(status, settings.get().schedule(), now);
         if (status.problems().isEmpty()) {
             problemsSince.remove(id);
         }
@@ -137,6 +143,7 @@ final class BackupReconciler implements Reconciler<ClusterId> {
     public void release(ClusterId cluster) {
         problemsSince.remove(cluster);
         metrics.remove(cluster);
+signals.remove(cluster);
     }
 
     private static Optional<BackupEvent> findEvent(StateView view, BackupStatus status, boolean isNewProblem) {

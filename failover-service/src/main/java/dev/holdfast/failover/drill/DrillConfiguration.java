@@ -64,9 +64,14 @@ class DrillConfiguration {
     }
 
     @Bean
-    Controller<String> drillMetricsController(ReconcilerRuntime runtime, PlanCache plans) {
+    DrillMetrics drillMetrics(ReconcilerRuntime runtime, PlanCache plans) {
+        return new DrillMetrics(runtime.store(), plans, runtime.meters());
+    }
+
+    @Bean
+    Controller<String> drillMetricsController(ReconcilerRuntime runtime, DrillMetrics metrics) {
         return runtime.newController(
                 new ControllerOptions("drill-metrics", 1, LEASE, RETRY_INTERVAL),
-                new DrillMetrics(runtime.store(), plans, runtime.meters()));
+metrics);
     }
 }

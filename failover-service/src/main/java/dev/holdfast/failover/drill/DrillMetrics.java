@@ -1,5 +1,8 @@
 package dev.holdfast.failover.drill;
 
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.PlanCache;
 import dev.holdfast.failover.drplan.model.DrPlan;
@@ -21,7 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Exports the last finished drill of each plan and mode. The values come from the store, so they survive restarts. */
-public final class DrillMetrics implements Reconciler<String> {
+public final class DrillMetrics implements Reconciler<String>, SignalSource {
 
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
@@ -31,6 +34,7 @@ public final class DrillMetrics implements Reconciler<String> {
     private final MultiGauge passed;
     private final MultiGauge rto;
     private final MultiGauge rpo;
+    private volatile List<Signal> signals = List.of();
 
     public DrillMetrics(ClusterStateStore store, PlanCache plans, MeterRegistry meters) {
         this.store = store;
@@ -65,19 +69,40 @@ public final class DrillMetrics implements Reconciler<String> {
     @Override
     public Duration reconcile(String key, ReconcileContext context) {
         List<DrillReport> latest = new ArrayList<>();
+        List<Signal> newSignals = new ArrayList<>();
         for (DrPlan plan : plans.plans()) {
             Map<DrillMode, DrillReport> byMode = new EnumMap<>(DrillMode.class);
             store.read(view -> DrillReports.storedOf(view, plan.id()))
                     .forEach(report -> byMode.put(report.mode(), report));
             latest.addAll(byMode.values());
+            newSignals.add(Signal.of(
+                    AlertType.DRILL_OBJECTIVE_MISSED,
+                    Map.of(Signal.PLAN, plan.id().value()),
+                    byMode.values().stream().filter(DrillMetrics::needsAttention).findFirst().map(DrillReports::describe)));
         }
         export(latest);
+        signals = List.copyOf(newSignals);
         return INTERVAL;
     }
 
     @Override
     public void release(String key) {
         export(List.of());
+        signals = List.of();
+    }
+
+    @Override
+    public List<Signal> signals() {
+        return signals;
+    }
+
+    /** A canceled or aborted drill shows nothing about the plan, unless it had already missed an objective. */
+    private static boolean needsAttention(DrillReport report) {
+        return report.state() == DrillReport.State.FAILED || missedObjective(report);
+    }
+
+    private static boolean missedObjective(DrillReport report) {
+        return report.rto().verdict() == DrillReport.Verdict.MISSED || report.rpo().verdict() == DrillReport.Verdict.MISSED;
     }
 
     private void export(List<DrillReport> reports) {
@@ -102,9 +127,7 @@ public final class DrillMetrics implements Reconciler<String> {
     }
 
     private static boolean hasPassed(DrillReport report) {
-        return report.state() == DrillReport.State.SUCCEEDED
-                && report.rto().verdict() != DrillReport.Verdict.MISSED
-                && report.rpo().verdict() != DrillReport.Verdict.MISSED;
+        return report.state() == DrillReport.State.SUCCEEDED && !missedObjective(report);
     }
 
     private static double seconds(DrillReport.Measurement measurement) {

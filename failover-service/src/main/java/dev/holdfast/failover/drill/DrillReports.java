@@ -31,10 +31,7 @@ public final class DrillReports {
     private DrillReports() {}
 
     static void store(StateChange change, DrillReport report) {
-        String message = "The %s drill of DR plan %s is %s. RTO: %s. RPO: %s."
-                .formatted(
-                        report.mode(), report.plan(), report.state(), describe(report.rto()), describe(report.rpo()));
-        change.record(JournalEntry.of(DrEvent.DRILL_REPORTED, "failover-service", message)
+        change.record(JournalEntry.of(DrEvent.DRILL_REPORTED, "failover-service", describe(report))
                 .with(Map.of(
                         "plan", report.plan().value(),
                         "operation", report.id().toString(),
@@ -48,6 +45,12 @@ public final class DrillReports {
                 .skip(RETAINED_PER_PLAN_AND_MODE)
                 .forEach(old -> change.delete(DrillReport.TYPE, old.key().toArray()));
     }
+
+    static String describe(DrillReport report) {
+ return "The %s drill of DR plan %s is %s. RTO: %s. RPO: %s."
+                .formatted(
+                        report.mode(), report.plan(), report.state(), describe(report.rto()), describe(report.rpo()));
+}
 
     private static String describe(DrillReport.Measurement measurement) {
         return "%s (measured %s, objective %s)"

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.failover.report.FailoverSignals;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.hook.HookDispatcher;
@@ -208,19 +210,17 @@ final class PrimarySupervisor implements AutoCloseable {
     }
 
     private void updateStatus(ClusterPrimary stored, PrimaryDecisionInput input, ReconcileContext context) {
+        Map<NodeId, Long> lag = Map.of();
         if (input.cluster().cluster().settings().postgresql().isPresent()) {
-            metrics.updateLag(
-                    input.cluster(),
-                    ReplicationLag.bytesByStandby(
-                            input.reports().entrySet().stream()
-                                    .collect(Collectors.toMap(
-                                            Map.Entry::getKey,
-                                            report ->
-                                                    report.getValue().position().flushed())),
-                            stored.record().primaryState().primary()));
+            lag = ReplicationLag.bytesByStandby(
+                    input.reports().entrySet().stream()
+                            .collect(Collectors.toMap(Map.Entry::getKey, report -> report.getValue().position().flushed())),
+                    stored.record().primaryState().primary());
+            metrics.updateLag(input.cluster(), lag);
         }
         FailoverReadiness readiness = decider.readiness(input.toSnapshot(stored));
         metrics.updateReadiness(cluster, readiness);
+        metrics.updateSignals(new FailoverSignals(input.cluster(), readiness, input.reports(), lag));
         readinessJournal.update(readiness, input.now(), context);
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.report;
 
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.model.id.ClusterId;
@@ -24,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Exports failover counts and outage durations from the journal. A failover is counted if it ends while this replica
  * owns the cluster, regardless of which replica ended it. Calls for one cluster must not overlap.
  */
-public final class FailoverMetrics {
+public final class FailoverMetrics implements SignalSource {
 
     /** A failover has about eight events, and rarely more than one failover ends between two updates. */
     private static final int MAX_EVENTS = 200;
@@ -35,6 +37,7 @@ public final class FailoverMetrics {
     private final ReplicationMetrics replication;
     private final ReadinessMetrics readiness;
     private final Map<ClusterId, TrackedCluster> tracked = new ConcurrentHashMap<>();
+    private final Map<ClusterId, FailoverSignals> observations = new ConcurrentHashMap<>();
 
     /**
      * The metric state of an owned cluster.
@@ -78,8 +81,21 @@ public final class FailoverMetrics {
         readiness.update(cluster, current);
     }
 
+    /** Replaces the observation of an owned cluster from which its alert signals are derived. */
+    public void updateSignals(FailoverSignals observation) {
+        observations.put(observation.snapshot().cluster().id(), observation);
+    }
+
+    @Override
+    public List<Signal> signals() {
+        return observations.values().stream()
+                .flatMap(observation -> observation.toSignals().stream())
+                .toList();
+    }
+
     /** Removes the gauges of a cluster that this replica no longer owns. */
     public void remove(ClusterId cluster) {
+        observations.remove(cluster);
         replication.remove(cluster);
         readiness.remove(cluster);
         maintenance.remove(cluster);

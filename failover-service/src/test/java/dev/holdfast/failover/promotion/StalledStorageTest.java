@@ -22,7 +22,7 @@ class StalledStorageTest {
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(), Optional.empty());
 
     private final FailoverScenario failoverScenario = new FailoverScenario();
 

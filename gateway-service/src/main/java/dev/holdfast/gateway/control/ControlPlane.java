@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.control;
 
+import dev.holdfast.gateway.control.openapi.RunbookController;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.openapi.OpenApiConfiguration;
 import dev.holdfast.gateway.control.access.AccessConfiguration;
@@ -88,6 +89,7 @@ import reactor.netty.resources.LoopResources;
     ApiProxyConfiguration.class,
     OpenApiConfiguration.class,
     OpenApiController.class,
+    RunbookController.class,
     ProblemConfiguration.class,
     StatusConfiguration.class
 })

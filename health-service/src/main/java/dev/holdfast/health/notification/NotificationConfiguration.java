@@ -19,12 +19,16 @@ class NotificationConfiguration {
     private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
 
     @Bean
-    Controller<?> notificationController(NotificationSettings settings, ReconcilerRuntime runtime) {
+    WebhookSender webhookSender(NotificationSettings settings) {
         HttpClient http = HttpClient.newBuilder()
                 .connectTimeout(settings.timeout())
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .build();
-        WebhookSender sender = new WebhookSender(http, HoldfastJson.jsonMapper(), settings.timeout());
+        return new WebhookSender(http, HoldfastJson.jsonMapper(), settings.timeout());
+    }
+
+    @Bean
+    Controller<?> notificationController(NotificationSettings settings, ReconcilerRuntime runtime, WebhookSender sender) {
         List<WebhookDelivery> deliveries = settings.webhooks().stream()
                 .map(webhook -> new WebhookDelivery(
                         webhook,

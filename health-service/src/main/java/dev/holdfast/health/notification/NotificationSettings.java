@@ -23,7 +23,7 @@ import org.springframework.validation.annotation.Validated;
  * Settings for sending journal events to webhooks.
  *
  * @param webhooks the receivers; none by default
- * @param timeout timeout of one delivery attempt
+ * @param timeout timeout of one attempt to deliver an event or alerts
  * @param maxRetryDuration how long a delivery is retried before the event is dropped and an error is logged
  */
 @Validated
@@ -100,11 +100,6 @@ public record NotificationSettings(
         /** Returns the URL for logs and metrics, without the credentials, path and query, which may be secret. */
         String origin() {
             return url.getScheme() + "://" + url.getHost() + (url.getPort() == -1 ? "" : ":" + url.getPort());
-        }
-
-        /** Returns the user and password from the URL. */
-        Optional<String> credentials() {
-            return Optional.ofNullable(url.getUserInfo());
         }
 
         @Override

@@ -1,5 +1,11 @@
 package dev.holdfast.health.notification;
 
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.JsonNode;
 import dev.holdfast.api.JournalEventView;
 import dev.holdfast.health.notification.NotificationSettings.Webhook;
 import dev.holdfast.model.journal.JournalEvent;
@@ -18,8 +24,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Makes a single attempt to deliver an event to a webhook. */
-final class WebhookSender {
+import tools.jackson.core.JacksonException;
+
+/**
+ * Makes single attempts to deliver events and alerts. A {@code user:password@} part of a URL is sent as basic
+ * authentication. The public methods throw {@link IOException} unless the response status is 2xx. Thread-safe.
+ */
+public final class WebhookSender {
 
     /** Contains {@code sha256=} and the hex-encoded HMAC-SHA256 of the body, keyed with the webhook's secret. */
     static final String SIGNATURE_HEADER = "X-Holdfast-Signature";
@@ -27,13 +38,14 @@ final class WebhookSender {
     /** Contains the event's revision, which is the same in every attempt, so receivers can drop duplicates. */
     static final String REVISION_HEADER = "X-Holdfast-Revision";
 
+    private static final long MAX_RESPONSE_BYTES = 16 << 20;
     private static final String HMAC = "HmacSHA256";
 
     private final HttpClient http;
     private final JsonMapper json;
     private final Duration timeout;
 
-    WebhookSender(HttpClient http, JsonMapper json, Duration timeout) {
+    public WebhookSender(HttpClient http, JsonMapper json, Duration timeout) {
         this.http = http;
         this.json = json;
         this.timeout = timeout;
@@ -44,22 +56,71 @@ final class WebhookSender {
      * and it must arrive within the timeout. The body is not read.
      */
     Optional<String> send(Webhook webhook, JournalEvent event) throws InterruptedException {
-        byte[] content = json.writeValueAsBytes(JournalEventView.of(event));
-        HttpRequest.Builder request = HttpRequest.newBuilder(webhook.url())
-                .timeout(timeout)
-                .header("Content-Type", "application/json")
-                .header(REVISION_HEADER, event.revision().toString())
-                .POST(HttpRequest.BodyPublishers.ofByteArray(content));
-        webhook.secret().ifPresent(secret -> request.header(SIGNATURE_HEADER, "sha256=" + sign(secret, content)));
-        webhook.credentials().ifPresent(user -> request.header("Authorization", "Basic " + base64(user)));
         try {
-            HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            execute(newPost(webhook.url(), webhook.secret(), JournalEventView.of(event))
+                    .header(REVISION_HEADER, event.revision().toString()));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Posts {@code body} as JSON, signed if there is a secret. The response body is not read. */
+    public void post(URI url, Optional<String> secret, Object body) throws IOException, InterruptedException {
+        execute(newPost(url, secret, body));
+    }
+
+    public void delete(URI url) throws IOException, InterruptedException {
+        execute(newRequest(url).DELETE());
+    }
+
+    /** Returns a JSON response of up to 16 MiB, all of which must arrive within the timeout. */
+    public JsonNode get(URI url) throws IOException, InterruptedException {
+        CompletableFuture<HttpResponse<byte[]>> call = http.sendAsync(
+                newRequest(url).build(),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+        try {
+            HttpResponse<byte[]> response = call.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            requireSuccess(response);
+            return json.readTree(response.body());
+        } catch (ExecutionException | TimeoutException | JacksonException e) {
+            throw new IOException(e.toString(), e);
+        } finally {
+            call.cancel(true);
+        }
+    }
+
+    private HttpRequest.Builder newPost(URI url, Optional<String> secret, Object body) {
+        byte[] content = json.writeValueAsBytes(body);
+        HttpRequest.Builder request = newRequest(url)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(content));
+        secret.ifPresent(key -> request.header(SIGNATURE_HEADER, "sha256=" + sign(key, content)));
+        return request;
+    }
+
+    private HttpRequest.Builder newRequest(URI url) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url).timeout(timeout);
+        Optional.ofNullable(url.getUserInfo()).ifPresent(user -> request.header("Authorization", "Basic " + base64(user)));
+        return request;
+    }
+
+    private void execute(HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<InputStream> response;
+        try {
+            response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             // The request timeout covers only the headers, so reading an endless body would block forever.
             response.body().close();
-            int status = response.statusCode();
-            return status / 100 == 2 ? Optional.empty() : Optional.of("the receiver returned status " + status);
         } catch (IOException e) {
-            return Optional.of(e.toString());
+            // The message of a ConnectException is null.
+            throw new IOException(e.toString(), e);
+        }
+        requireSuccess(response);
+    }
+
+    private static void requireSuccess(HttpResponse<?> response) throws IOException {
+        if (response.statusCode() / 100 != 2) {
+            throw new IOException("the receiver returned status " + response.statusCode());
         }
     }
 

@@ -45,7 +45,7 @@ public final class LocalObserver implements SmartLifecycle {
     private volatile ObserverRuntime runtime;
 
     @Nullable
-    private ClusterStateReplica topology;
+    private volatile ClusterStateReplica topology;
 
     private volatile boolean running;
 
@@ -59,6 +59,11 @@ public final class LocalObserver implements SmartLifecycle {
 
     public ObserverId id() {
         return settings.id();
+    }
+
+    /** Returns this replica's copy of the cluster state; empty unless it currently follows the store. */
+    public Optional<ClusterState> clusterState() {
+        return Optional.ofNullable(topology).filter(ClusterStateReplica::isConnected).map(ClusterStateReplica::state);
     }
 
     /** Returns this observer's latest check of the node. */

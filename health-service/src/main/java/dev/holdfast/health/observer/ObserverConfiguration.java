@@ -1,5 +1,6 @@
 package dev.holdfast.health.observer;
 
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.health.probe.NettyProber;
 import dev.holdfast.health.probe.Prober;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -59,9 +60,14 @@ class ObserverConfiguration {
     }
 
     @Bean
-    Prober prober(LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker) {
+    NettyProber prober(LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker) {
         return new NettyProber(
                 probeLoops, checkLoop, System::nanoTime, Clock.systemUTC(), heartbeatTracker::latestNodeHeartbeats);
+    }
+
+    @Bean
+    SignalSource certificateSignals(NettyProber prober) {
+        return prober.certificateSignals();
     }
 
     @Bean

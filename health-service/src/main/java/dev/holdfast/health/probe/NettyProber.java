@@ -1,5 +1,6 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
@@ -40,6 +41,7 @@ public final class NettyProber implements Prober {
     private final ProtocolProbe redis;
     private final ProtocolProbe dns;
     private final ProtocolProbe heartbeat;
+    private final CertificateSignals certificates;
 
     /**
      * @param loops the event loops. Checks should start on one of them, which then owns their non-TLS connections
@@ -70,6 +72,12 @@ public final class NettyProber implements Prober {
         this.redis = new RedisProbe(connector);
         this.dns = new DnsProbe(loops);
         this.heartbeat = new HeartbeatProbe(heartbeats, nanoClock);
+        this.certificates = new CertificateSignals(clock);
+    }
+
+    /** Returns the source of the expiry times of the certificates that checks have recently seen. */
+    public SignalSource certificateSignals() {
+        return certificates;
     }
 
     /**
@@ -102,6 +110,7 @@ public final class NettyProber implements Prober {
                     .onErrorResume(failure -> Mono.just(classify(failure, check, state)))
                     .map(output -> {
                         Duration latency = Duration.ofNanos(nanoClock.getAsLong() - started);
+                        state.certificateExpires().ifPresent(expires -> certificates.record(target, expires));
                         ProbeOutput evaluated =
                                 output.outcome().isSuccess() ? applyThresholds(output, latency, check, state) : output;
                         return new ProbeResult(evaluated.outcome(), clock.instant(), latency, evaluated.detail());

@@ -1,9 +1,18 @@
 package dev.holdfast.health.evidence;
 
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.store.ReplicaReports;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import tools.jackson.databind.JsonNode;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
@@ -74,7 +83,7 @@ class NodeHealthApiIT {
     @DynamicPropertySource
     static void settings(DynamicPropertyRegistry registry) {
         PostgresForTests.freshDatabase().register(registry);
-        String[] scopes = {"read", "operate", "gateway"};
+        String[] scopes = {"read", "operate", "gateway", "admin"};
         for (int i = 0; i < scopes.length; i++) {
             String scope = scopes[i];
             String prefix = "holdfast.access.tokens[" + i + "].";
@@ -228,6 +237,57 @@ class NodeHealthApiIT {
         mvc.perform(get("/api/v1/observers")).andExpect(status().isUnauthorized());
         mvc.perform(as("read", post("/api/v1/nodes/shop-1/probe"))).andExpect(status().isForbidden());
         mvc.perform(as("read", post("/api/v1/nodes/shop-1/hints"))).andExpect(status().isForbidden());
+    }
+
+    @Test
+    void reportedSignalBecomesAlertThatCanBeAcknowledgedAndSilenced(@Autowired ReplicaReports reports) throws Exception {
+        Signal signal = Signal.of(AlertType.DRILL_OBJECTIVE_MISSED, Map.of(Signal.PLAN, "move"), Optional.of("RTO missed."));
+        String alerts = "/api/v1/alerts?rule=DRILL_OBJECTIVE_MISSED";
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            reports.publish("test", new ReplicaReports.Report("failover-service", List.of(signal)));
+            mvc.perform(as("read", get(alerts))).andExpect(jsonPath("$.items[0].summary").value("RTO missed."));
+        });
+        String alert = "/api/v1/alerts/" + read(as("read", get(alerts))).at("/items/0/id");
+
+        mvc.perform(as("read", post(alert + "/acknowledge"))).andExpect(status().isForbidden());
+        mvc.perform(as("operate", post(alert + "/acknowledge"))).andExpect(jsonPath("$.acknowledgement.by").value("a-operate"));
+        JsonNode silence = read(json(as("operate", post("/api/v1/silences")), """
+                {"labels": {"plan": "move"}, "duration": "1h", "reason": "Being fixed"}"""));
+        assertThat(read(as("read", get(alert))).path("silencedBy")).containsExactly(silence.path("id"));
+        mvc.perform(as("operate", delete("/api/v1/silences/" + silence.path("id")))).andExpect(status().isNoContent());
+        mvc.perform(as("read", get("/api/v1/silences"))).andExpect(jsonPath("$.items").isEmpty());
+
+        String rule = "/api/v1/alert-rules/DRILL_OBJECTIVE_MISSED";
+        mvc.perform(json(as("operate", put(rule)), "{}")).andExpect(status().isForbidden());
+        mvc.perform(json(as("admin", put(rule)), "{\"enabled\": false}")).andExpect(jsonPath("$.enabled").value(false));
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> mvc.perform(as("read", get(alert))).andExpect(jsonPath("$.state").value("RESOLVED")));
+        mvc.perform(as("read", get(alerts + "&state=RESOLVED"))).andExpect(jsonPath("$.items.length()").value(1));
+        mvc.perform(as("operate", post(alert + "/acknowledge"))).andExpect(jsonPath("$.code").value("alert-resolved"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            silences | {"duration": "1h", "reason": "x"} | labels
+            silences | {"labels": {"zone": "a"}, "duration": "1h", "reason": "x"} | labels
+            silences | {"labels": {"node": null}, "duration": "1h", "reason": "x"} | labels
+            silences | {"rule": "NODE_DOWN", "reason": "x"} | duration
+            silences | {"rule": "NODE_DOWN", "duration": "1h"} | reason
+            alert-rules/NODE_DOWN | {"threshold": 5} | threshold
+            alert-rules/DISK_SPACE_LOW | {"threshold": 101} | threshold
+            alert-rules/NODE_DOWN | {"pendingPeriod": "-1s"} | pendingPeriod
+            """)
+    void rejectsInvalidSilenceOrRule(String path, String body, String field) throws Exception {
+        MockHttpServletRequestBuilder request = path.equals("silences") ? post("/api/v1/" + path) : put("/api/v1/" + path);
+
+        assertThat(read(json(as("admin", request), body)).at("/errors/0/field").asString()).startsWith(field);
+    }
+
+    private JsonNode read(MockHttpServletRequestBuilder request) throws Exception {
+        return HoldfastJson.jsonMapper().readTree(mvc.perform(request).andReturn().getResponse().getContentAsString());
+    }
+
+    private static MockHttpServletRequestBuilder json(MockHttpServletRequestBuilder request, String body) {
+        return request.contentType(MediaType.APPLICATION_JSON).content(body);
     }
 
     private static MockHttpServletRequestBuilder as(String scope, MockHttpServletRequestBuilder request) {

@@ -225,7 +225,10 @@ class AgentConfiguration {
         Executor writer =
                 write -> Thread.ofPlatform().name("storage-write").daemon().start(write);
         return new StorageProbe(
-                engine::probeStorage,
+                () -> {
+                    engine.measureDiskUsage();
+                    engine.probeStorage();
+                },
                 () -> supervisor.status().observation().flatMap(ServerObservation::flushed),
                 settings.writeTimeout(),
                 writer,

@@ -135,7 +135,8 @@ final class ReportBuilder {
                 observed.map(ServerObservation::logicalSlots).orElse(List.of()),
                 failures.repeated(),
                 engine.failoverBlockedReason(),
-                confirmed);
+                confirmed,
+                engine.diskUsedPercent());
     }
 
     /** The primary forgets what a standby confirmed when that standby disconnects. */

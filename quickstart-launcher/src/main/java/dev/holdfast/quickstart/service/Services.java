@@ -194,6 +194,8 @@ public final class Services {
                 "health-" + number,
                 "holdfast.health.observer.location",
                 layout.locationOfObserver(number),
+                "holdfast.alerts.external-url",
+                "http://127.0.0.1:" + ports.control(),
                 "holdfast.health.observer.declared",
                 layout.observerCount());
     }

@@ -45,7 +45,7 @@ public final class RequiredScope {
     /**
      * Returns the scope that a request requires unless the caller has a scope that lists it; empty if it is public.
      *
-     * <p>Reads require READ. Commands (POST), node admin states and heartbeats, fault injection, routing controls and
+     * <p>Reads require READ. Commands (POST), node admin states and heartbeats, fault injection, silences, routing controls and
      * master switches require OPERATE. Restores and all other changes require ADMIN. People cannot command agents directly.
      */
     public static Optional<Scope> of(String method, String rawPath) {
@@ -68,6 +68,7 @@ public final class RequiredScope {
         }
         if (method.equals("POST")
                 || (method.equals("PUT") && NODE_OPERATION_PATHS.matcher(path).matches())
+                || path.startsWith("/api/v1/silences/")
                 || FAULT_PATH.matcher(path).matches()
                 || SWITCH_PATHS.matcher(path).matches()) {
             return Optional.of(Scope.OPERATE);

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param commandFailure the error of a command that has failed repeatedly within the last minutes
  * @param blockedReason a fault that would make the node fail its part in a failover, as a phrase that follows the node's name
  * @param confirmed the highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary
+ * @param diskUsedPercent how full the file system of the data or of the WAL is, whichever is fuller; empty if unknown
  */
 public record NodeConditions(
         Optional<Duration> writesStalledFor,
@@ -22,10 +23,11 @@ public record NodeConditions(
         List<String> logicalSlots,
         Optional<String> commandFailure,
         Optional<String> blockedReason,
-        Optional<WalPosition> confirmed) {
+        Optional<WalPosition> confirmed,
+ Optional<Integer> diskUsedPercent) {
 
     public static final NodeConditions NONE = new NodeConditions(
-            Optional.empty(), Duration.ZERO, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(), Duration.ZERO, List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     public NodeConditions {
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);

@@ -1,5 +1,6 @@
 package dev.holdfast.endtoend;
 
+import java.util.function.Function;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.quickstart.data.DataDirectory;
@@ -100,9 +101,14 @@ public final class DistributedSuite implements AutoCloseable {
     }
 
     public static DistributedSuite start(Path directory) throws Exception {
+        return start(directory, _ -> Map.of());
+    }
+
+    /** @param observerSettings returns additional settings, given the address at which observers reach the test */
+    static DistributedSuite start(Path directory, Function<String, Map<String, Object>> observerSettings) throws Exception {
         DistributedSuite suite = new DistributedSuite(directory);
         try {
-            suite.start();
+            suite.start(observerSettings);
         } catch (Exception e) {
             suite.close();
             throw e;
@@ -110,7 +116,7 @@ public final class DistributedSuite implements AutoCloseable {
         return suite;
     }
 
-    private void start() throws IOException, InterruptedException, SQLException, ProcessFailedException {
+    private void start(Function<String, Map<String, Object>> observerSettings) throws IOException, InterruptedException, SQLException, ProcessFailedException {
         for (int number = 1; number <= OBSERVERS; number++) {
             networks.add(NetworkNamespace.create(number));
         }
@@ -123,10 +129,11 @@ public final class DistributedSuite implements AutoCloseable {
         processes.addAll(replicas(Services.FAILOVER, failoverPorts));
         for (int number = 1; number <= OBSERVERS; number++) {
             NetworkNamespace network = network(number);
-            Map<String, Object> observer = Map.of(
+            Map<String, Object> observer = new HashMap<>(observerSettings.apply(network(1).outerAddress()));
+ observer.putAll(Map.of(
                     "holdfast.health.observer.id", "health-" + number,
                     "holdfast.health.observer.location", "network-" + number,
-                    "holdfast.health.observer.declared", OBSERVERS);
+                    "holdfast.health.observer.declared", OBSERVERS));
             String process = Layout.healthProcess(number);
             processes.add(service(
                     process,
@@ -362,7 +369,11 @@ public final class DistributedSuite implements AutoCloseable {
     }
 
     public ControlApi control() throws IOException {
-        return new ControlApi("http://127.0.0.1:" + controlPort, secrets.get(Secrets.ADMIN));
+        return new ControlApi(controlUrl(), secrets.get(Secrets.ADMIN));
+    }
+
+    String controlUrl() {
+        return "http://127.0.0.1:" + controlPort;
     }
 
     /** Opens a connection to the store with the services' credentials. */

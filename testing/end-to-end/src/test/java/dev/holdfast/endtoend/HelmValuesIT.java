@@ -39,6 +39,7 @@ class HelmValuesIT {
             gateway.autoscaling.minReplicas=11                           | gateway.autoscaling.minReplicas
             gateway.resources.requests.memory=1100M                      | gateway.resources.requests.memory
             postgresClusters.db.resources.requests.memory=4Gi            | postgresClusters.db.resources.requests.memory
+            alerts.receivers.chat.type=slack                             | alerts.receivers.chat
             health.replicas=2                                            | health.replicas
             store.external.url=postgres://store/holdfast                 | store.external.url
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
@@ -78,6 +79,14 @@ class HelmValuesIT {
         assertThat(SHELL.run(TEMPLATE + "--set kubernetes.publication=true"))
                 .contains("holdfast-publication")
                 .containsIgnoringWhitespaces("failover: kubernetes: enabled: true");
+    }
+
+    @Test
+    void passesReceiverSecretsOnlyThroughTheEnvironment() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + "--set alerts.receivers.on-call.type=slack"
+                        + ",alerts.receivers.on-call.urlSecret.name=slack,alerts.receivers.on-call.urlSecret.key=url"))
+                .containsIgnoringWhitespaces("on-call: min-severity: warning type: slack url: ${RECEIVER_ON_CALL_URL}")
+                .containsIgnoringWhitespaces("- name: RECEIVER_ON_CALL_URL valueFrom: secretKeyRef: key: url name: slack");
     }
 
     @Test

@@ -65,7 +65,7 @@ class OpenApiExamplesIT {
     @ParameterizedTest
     @MethodSource("examples")
     void acceptsExample(String method, String template, JsonNode operation) throws IOException, InterruptedException {
-        String createdId = setUp(operation.at("/requestBody/description").asString(""));
+        String createdId = template.startsWith("/api/v1/alerts/") ? raiseAlert() : setUp(operation.at("/requestBody/description").asString(""));
         String path = template;
         for (JsonNode parameter : operation.path("parameters")) {
             String placeholder = "{" + parameter.path("name").asString("") + "}";
@@ -80,6 +80,17 @@ class OpenApiExamplesIT {
             String body = example.isString() ? example.asString() : example.toString();
             assertAccepted(method, path + "?dryRun=true", content.getKey(), body);
         }
+    }
+
+    /** Returns the ID of an alert whose measurement comes from an agent. The alert resolves soon afterward. */
+    private String raiseAlert() throws IOException, InterruptedException {
+        String rule = "/api/v1/alert-rules/DISK_SPACE_LOW";
+        quickstart.control().put(rule, "{\"threshold\": 1, \"pendingPeriod\": \"0s\"}");
+        JsonNode alert = await().atMost(Duration.ofMinutes(1))
+                .until(() -> quickstart.control().get("/api/v1/alerts?rule=DISK_SPACE_LOW").at("/items/0"), JsonNode::isObject);
+        quickstart.control().put(rule, "{}");
+        assertThat(alert.path("summary").asString()).matches("The disk of node db-\\d is \\d+% full.");
+        return alert.path("id").asString();
     }
 
     private String primary() throws IOException, InterruptedException {

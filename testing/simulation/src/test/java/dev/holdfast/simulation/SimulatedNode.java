@@ -206,7 +206,7 @@ final class SimulatedNode {
                                 List.of(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                confirmed(isPrimary))),
+                                confirmed(isPrimary), Optional.empty())),
                 new AgentReport.MaintenanceState(
                         Optional.ofNullable(clonedBy),
                         postgres == Postgres.RUNNING ? Optional.ofNullable(lastRestartId) : Optional.empty(),

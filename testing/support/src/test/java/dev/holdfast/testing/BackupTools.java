@@ -39,7 +39,7 @@ public final class BackupTools {
                 "PostgreSQL " + major + "; run micromamba install -c conda-forge postgresql=" + major);
     }
 
-    private static Stream<Path> onPath(String name) {
+    static Stream<Path> onPath(String name) {
         return Stream.of(System.getenv("PATH").split(":", -1))
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable);
@@ -54,7 +54,7 @@ public final class BackupTools {
         }
     }
 
-    private static Path require(Optional<Path> found, String description) {
+    static Path require(Optional<Path> found, String description) {
         if (found.isEmpty()) {
             String reason = "this test needs " + description;
             assertThat(System.getenv("CI")).as(reason).isNull();

@@ -62,6 +62,7 @@ public class AccessConfiguration {
         "/favicon.svg",
         "/favicon.ico",
         "/swagger-ui.html",
+        "/runbooks/*.md",
         "/swagger-ui/**"
     };
 

@@ -74,7 +74,7 @@ public enum UpstreamService {
                     "deployments",
                     "evacuations",
                     "region-matrix" -> Optional.of(REGION);
-            case "observers" -> Optional.of(HEALTH);
+            case "observers", "alerts", "alert-rules", "silences" -> Optional.of(HEALTH);
             case "operations", "failovers", "restores", "snapshots", "dr-plans", "drills" -> Optional.of(FAILOVER);
             default -> Optional.empty();
         };

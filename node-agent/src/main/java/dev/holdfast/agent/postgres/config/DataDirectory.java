@@ -1,5 +1,7 @@
 package dev.holdfast.agent.postgres.config;
 
+import java.util.Comparator;
+import java.util.stream.Stream;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.ControlFile;
@@ -154,6 +156,18 @@ public final class DataDirectory {
                 Files.delete(file);
             }
         }
+    }
+
+    /** Returns the usage of the fuller of the data's and the WAL's file systems, as {@code df} counts it; empty if unknown. */
+    public Optional<Integer> diskUsedPercent() {
+        // Unlike Files.getFileStore, File does not parse the mount table. It returns 0 for a missing directory.
+        return Stream.of(path.toFile(), path.resolve("pg_wal").toFile())
+                .flatMap(directory -> {
+                    double used = Math.max(0, directory.getTotalSpace() - directory.getFreeSpace());
+                    double capacity = used + directory.getUsableSpace();
+                    return capacity > 0 ? Stream.of((int) Math.ceil(100 * used / capacity)) : Stream.empty();
+                })
+                .max(Comparator.naturalOrder());
     }
 
     private void writePasswordFile(String desired) throws IOException {

@@ -85,6 +85,7 @@ public final class PostgresEngine {
     private final StagedRestore stagedRestore;
     private final DurabilityAudit audit;
     private final FailoverPrerequisites prerequisites;
+    private volatile Optional<Integer> diskUsedPercent = Optional.empty();
 
     private PostgresEngine(
             EngineSettings settings, PostgresBinaries binaries, Poller poller, InstantSource clock, Runnable onChange) {
@@ -331,6 +332,16 @@ public final class PostgresEngine {
         if (local.isRunning()) {
             local.dataDirectory().probeStorage();
         }
+    }
+
+    /** Measures the disk usage, also of a stopped server. Blocks for as long as storage does. Safe at any time. */
+    public void measureDiskUsage() {
+        diskUsedPercent = local.dataDirectory().diskUsedPercent();
+    }
+
+    /** Returns the result of the last {@link #measureDiskUsage}, without blocking. */
+    public Optional<Integer> diskUsedPercent() {
+        return diskUsedPercent;
     }
 
     /** Returns the most recent drift, oldest first. */

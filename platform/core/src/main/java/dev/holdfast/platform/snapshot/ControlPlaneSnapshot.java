@@ -1,5 +1,6 @@
 package dev.holdfast.platform.snapshot;
 
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.model.id.ClusterId;
@@ -20,8 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The durable state of the control plane at one revision, including secrets. It has no health, operations, leases,
- * schedules, journal or failover progress, because none of these is valid later. See ADR 47.
+ * The durable state of the control plane at one revision, including secrets. It has no health, alerts, operations,
+ * leases, schedules, journal or failover progress, because none of these is valid later. See ADR 47.
  *
  * @param exportedAt the time on the store's clock
  * @param primaries the primary of each active-passive cluster that had one; informational, because it may have changed
@@ -38,6 +39,9 @@ public record ControlPlaneSnapshot(
         Optional<ClusterPrimary.Pause> globalPause,
         List<RoutingControl> routingControls,
         List<StoredResource> resources) {
+
+    /** The kinds in which health-service stores alerts. A test in that service checks them. */
+    private static final Set<String> ALERT_KINDS = Set.of("firing-alert", "resolved-alert");
 
     public ControlPlaneSnapshot {
         requireNonNull(revision, "revision");
@@ -69,6 +73,8 @@ public record ControlPlaneSnapshot(
                 pauses,
                 view.globalPause().map(GlobalPause::pause),
                 view.routingControls(),
-                view.storedResources());
+                view.storedResources().stream()
+                        .filter(resource -> !ALERT_KINDS.contains(resource.id().kind()))
+                        .toList());
     }
 }

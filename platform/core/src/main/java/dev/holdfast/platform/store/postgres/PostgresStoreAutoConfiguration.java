@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.platform.store.ReplicaReports;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
@@ -122,6 +123,11 @@ public class PostgresStoreAutoConfiguration {
     @Bean
     NodeHeartbeats nodeHeartbeats(StoreTransactions transactions, JdbcClient jdbc) {
         return new PostgresNodeHeartbeats(transactions, jdbc);
+    }
+
+    @Bean
+    ReplicaReports replicaReports(StoreTransactions transactions, JdbcClient jdbc) {
+        return new PostgresReplicaReports(transactions, jdbc);
     }
 
     @Bean

@@ -1,0 +1,90 @@
+package dev.holdfast.failover.report;
+
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Node;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import dev.holdfast.failover.promotion.model.AgentReport;
+
+/**
+ * What the owner of a cluster last observed about it. Signals are derived only when they are published, because the
+ * observation is replaced several times per second.
+ *
+ * @param lagBytes the WAL that each standby has not flushed, where known
+ */
+public record FailoverSignals(
+        ClusterSnapshot snapshot,
+        FailoverReadiness readiness,
+        Map<NodeId, AgentReport> reports,
+        Map<NodeId, Long> lagBytes) {
+
+    /** The last report of an unreachable agent says nothing about the present. */
+    private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(30);
+
+    List<Signal> toSignals() {
+        Map<String, String> cluster = Signal.labelsOf(snapshot.cluster().id());
+        List<Signal> signals = new ArrayList<>();
+        signals.add(Signal.of(AlertType.FAILOVER_NOT_READY, cluster, notReady()));
+        signals.add(Signal.of(AlertType.DURABILITY_WEAKENED, cluster, weakenedDurability()));
+        for (Node node : snapshot.nodes()) {
+            AgentReport report = reports.get(node.id());
+            if (report == null || report.age().compareTo(MAX_REPORT_AGE) > 0) {
+                continue;
+            }
+            Long lag = lagBytes.get(node.id());
+            if (lag != null && report.isConsistentStandby()) {
+                String summary = "Standby %s has not flushed %d MiB of WAL.".formatted(node.id(), lag >> 20);
+                signals.add(new Signal(AlertType.REPLICATION_LAG, Signal.labelsOf(node), lag, summary));
+            }
+            report.conditions()
+                    .diskUsedPercent()
+                    .ifPresent(used -> signals.add(new Signal(
+                            AlertType.DISK_SPACE_LOW,
+                            Signal.labelsOf(node),
+                            used,
+                            "The disk of node %s is %d%% full.".formatted(node.id(), used))));
+        }
+        return signals;
+    }
+
+    private Optional<String> notReady() {
+        return readiness.status() == FailoverReadiness.Status.NOT_READY
+                ? Optional.of(readiness.summary() + reasons(FailoverReadiness.Condition::blocking))
+                : Optional.empty();
+    }
+
+    private Optional<String> weakenedDurability() {
+        String risks = reasons(condition -> condition.type() == FailoverReadiness.ConditionType.DURABILITY_WEAKENED);
+        boolean quorumDeclared = snapshot.cluster()
+                .settings()
+                .postgresql()
+                .filter(postgresql -> postgresql.failover().durability() != FailoverPolicy.Durability.ASYNC)
+                .isPresent();
+        boolean quorumMissing = snapshot.primary()
+                .map(primary -> primary.record().primaryState())
+                .filter(state -> state.confirmed() && state.guaranteed().guaranteesNothing())
+                .isPresent();
+        if (!quorumDeclared || (risks.isEmpty() && !quorumMissing)) {
+            return Optional.empty();
+        }
+        return Optional.of("No standby of cluster " + snapshot.cluster().id()
+                + " is known to have every acknowledged write." + risks);
+    }
+
+    private String reasons(Predicate<FailoverReadiness.Condition> filter) {
+        return readiness.conditions().stream()
+                .filter(filter)
+                .map(condition -> " " + condition.reason() + ".")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,186 @@
+package dev.holdfast.health.alert;
+
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.health.alert.decision.Alert;
+import dev.holdfast.health.alert.decision.AlertDecider;
+import dev.holdfast.health.alert.decision.AlertDecision;
+import dev.holdfast.health.alert.decision.AlertState;
+import dev.holdfast.health.alert.decision.ConditionAssessor;
+import dev.holdfast.health.alert.decision.Conditions;
+import dev.holdfast.health.alert.decision.Silence;
+import dev.holdfast.health.alert.state.AlertEvent;
+import dev.holdfast.health.alert.state.AlertResources;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Severity;
+import dev.holdfast.model.health.Observer;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ReplicaReports;
+import dev.holdfast.platform.store.StateChange;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/** Evaluates all rules on the replica that holds the lease, and stores the alerts that fire and resolve. */
+final class AlertReconciler implements Reconciler<String> {
+
+    static final Duration INTERVAL = Duration.ofSeconds(5);
+    static final Duration HISTORY = Duration.ofDays(30);
+
+    /** Limits how long one transaction holds the revision lock, for which a failover may be waiting. */
+    static final int MAX_CHANGES = 50;
+
+    private static final String ACTOR = "health-service";
+    private static final int MAX_SUMMARY_LENGTH = 1000;
+
+    /** After a longer interruption, it is unknown whether a condition has held throughout. */
+    private static final Duration MAX_GAP = Duration.ofSeconds(20);
+
+    private final ClusterStateStore store;
+    private final ReplicaReports reports;
+    private final Supplier<Optional<ClusterState>> clusterState;
+    private final MultiGauge gauge;
+    private AlertDecision.Timers timers = AlertDecision.Timers.NONE;
+    private volatile Map<Tags, Integer> firingCounts = Map.of();
+    private Instant evaluatedAt = Instant.EPOCH;
+
+    /** @param clusterState empty while the replica's copy may be out of date */
+    AlertReconciler(
+            ClusterStateStore store, ReplicaReports reports, Supplier<Optional<ClusterState>> clusterState, MeterRegistry meters) {
+        this.store = store;
+        this.reports = reports;
+        this.clusterState = clusterState;
+        this.gauge = MultiGauge.builder("holdfast.alerts.firing")
+                .description("Firing alerts, including silenced ones; reported by the replica that evaluates the rules")
+                .register(meters);
+    }
+
+    @Override
+    public Set<String> keys() {
+        return Set.of("rules");
+    }
+
+    @Override
+    public Optional<String> leaseName(String key) {
+        return Optional.of("alerts");
+    }
+
+    @Override
+    public Duration reconcile(String key, ReconcileContext context) {
+        Optional<ClusterState> cluster = clusterState.get();
+        if (cluster.isEmpty()) {
+            return INTERVAL;
+        }
+        List<ReplicaReports.Report> current = reports.current();
+        record Stored(AlertState alerts, List<Observer> observers) {}
+        Stored stored = store.read(view -> new Stored(AlertResources.read(view), view.observers()));
+        AlertState state = stored.alerts();
+        Conditions conditions = ConditionAssessor.assess(
+                cluster.get(),
+                state,
+                stored.observers(),
+                current.stream().map(ReplicaReports.Report::service).collect(Collectors.toSet()),
+                current.stream().flatMap(report -> report.signals().stream()).toList());
+        AlertDecision.Timers before = evaluatedAt.plus(MAX_GAP).isBefore(state.now()) ? AlertDecision.Timers.NONE : timers;
+        AlertDecision decision = context.commit(
+                AlertDecider.decide(state, conditions, before),
+                AlertDecision::hasChanges,
+                view -> AlertDecider.decide(AlertResources.read(view), conditions, before),
+                AlertReconciler::write);
+        timers = decision.timers();
+        evaluatedAt = state.now();
+        export(state);
+        return decision.hasChanges() ? Duration.ofMillis(100) : INTERVAL;
+    }
+
+    @Override
+    public void release(String key) {
+        evaluatedAt = Instant.EPOCH;
+        gauge.register(List.of(), true);
+    }
+
+    private static void write(StateChange change, AlertDecision decision) {
+        AlertState state = AlertResources.read(change);
+        Stream.of(
+                        decision.fire().stream().<Runnable>map(alert -> () -> fire(change, alert, state)),
+                        decision.release().stream().<Runnable>map(alert -> () -> unsilence(change, alert)),
+                        decision.resolve().stream().<Runnable>map(resolution -> () -> resolve(change, resolution)),
+                        decision.endedSilences().stream().<Runnable>map(silence -> () -> expire(change, silence)))
+                .flatMap(Function.identity())
+                .limit(MAX_CHANGES)
+                .forEach(Runnable::run);
+        Instant oldest = state.now().minus(HISTORY);
+        AlertResources.resolvedAfter(change, 0, 2 * MAX_CHANGES).stream()
+                .filter(alert -> alert.resolvedAt().orElseThrow().isBefore(oldest))
+                .forEach(alert -> change.delete(AlertResources.RESOLVED, alert.version().value()));
+    }
+
+    private static void fire(StateChange change, Alert unstored, AlertState state) {
+        Revision revision = change.revision().next();
+        boolean silenced = !state.silencesOf(unstored.key()).isEmpty();
+        Alert alert = unstored.with()
+                .id(revision.value())
+                .summary(VisibleText.sanitize(unstored.summary().replaceAll("\\s+", " "), MAX_SUMMARY_LENGTH))
+                .releasedAt(silenced ? Optional.empty() : Optional.of(revision))
+                .build();
+        record(change, AlertEvent.ALERT_FIRED, alert, (silenced ? "fired, silenced: " : "fired: ") + alert.summary());
+        change.put(AlertResources.FIRING, alert);
+    }
+
+    private static void unsilence(StateChange change, Alert alert) {
+        Revision revision = record(change, AlertEvent.ALERT_UNSILENCED, alert, "is no longer silenced: " + alert.summary());
+        change.put(AlertResources.FIRING, alert.withReleasedAt(Optional.of(revision)));
+    }
+
+    private static void resolve(StateChange change, AlertDecision.Resolution resolution) {
+        Alert alert = resolution.alert();
+        Revision revision = record(change, AlertEvent.ALERT_RESOLVED, alert, "resolved, because " + resolution.reason() + ".");
+        change.delete(AlertResources.FIRING, alert.id());
+        Alert resolved = alert.withResolvedAt(Optional.of(change.now())).withVersion(revision);
+        change.put(AlertResources.RESOLVED, new AlertResources.ResolvedAlert(resolved, Revision.NONE));
+    }
+
+    private static void expire(StateChange change, Silence silence) {
+        change.record(JournalEntry.of(AlertEvent.SILENCE_ENDED, ACTOR, "Silence " + silence.id() + " expired.")
+                .with(Map.of("silence", silence.id())));
+        change.delete(AlertResources.SILENCE, silence.id());
+    }
+
+    private static Revision record(StateChange change, AlertEvent type, Alert alert, String predicate) {
+        String message = "Alert %d (%s) %s".formatted(alert.id(), alert.rule(), predicate);
+        return change.record(AlertResources.event(type, ACTOR, alert, message));
+    }
+
+    private void export(AlertState state) {
+        Map<Tags, Integer> counts = new HashMap<>();
+        Arrays.stream(AlertType.values()).forEach(rule -> counts.put(tags(rule, state.rule(rule).severity()), 0));
+        state.firing().forEach(alert -> counts.merge(tags(alert.rule(), alert.severity()), 1, Integer::sum));
+        firingCounts = counts;
+        // Existing series are kept, because removing a meter takes time proportional to the size of the registry.
+        gauge.register(
+                counts.keySet().stream()
+                        .<MultiGauge.Row<?>>map(tags -> MultiGauge.Row.of(tags, () -> firingCounts.getOrDefault(tags, 0)))
+                        .toList(),
+                false);
+    }
+
+    private static Tags tags(AlertType rule, Severity severity) {
+        return Tags.of("rule", rule.name().toLowerCase(Locale.ROOT), "severity", severity.name().toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.holdfast.health.alert.api;
+
+import dev.holdfast.api.Page;
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.health.alert.decision.Silence;
+import dev.holdfast.health.alert.state.AlertEvent;
+import dev.holdfast.health.alert.state.AlertResources;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import static java.util.Objects.requireNonNullElse;
+/** Creates, lists and ends silences. */
+@RestController
+@RequestMapping("/api/v1/silences")
+@Tag(name = "Alerts")
+class SilencesController {
+
+    private static final String JSON = MediaType.APPLICATION_JSON_VALUE;
+    private static final ProblemType NOT_FOUND = ProblemType.of(404, "silence-not-found", "No such silence");
+    private static final ProblemType TOO_MANY = ProblemType.of(409, "too-many-silences", "Too many silences are active");
+
+    /** A request for a silence that starts now. It needs a rule or at least one label. */
+    record SilenceRequest(
+            Optional<AlertType> rule,
+            Map<String, @NotNull @Pattern(regexp = DnsLabel.PATTERN, message = "must be an ID, such as \"shop-1\"") String> labels,
+            @NotNull(message = "is required, such as \"2h\"") @DurationMin(seconds = 1) @DurationMax(days = 365) Duration duration,
+            @NotBlank(message = "is required and is shown to other operators")
+            @Size(max = 500)
+            @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE)
+            String reason) {
+
+        SilenceRequest {
+            labels = requireNonNullElse(labels, Map.of());
+        }
+    }
+
+    private final ClusterStateStore store;
+    private final WriteExecutor writes;
+
+    SilencesController(ClusterStateStore store, WriteExecutor writes) {
+        this.store = store;
+        this.writes = writes;
+    }
+
+    @GetMapping(produces = JSON)
+    @Operation(operationId = "listSilences", summary = "List silences", description = "Returns all active silences on one page, oldest first.")
+    Page<Silence> list() {
+        return new Page<>(store.read(SilencesController::active), Optional.empty());
+    }
+
+    @GetMapping(path = "/{id}", produces = JSON)
+    @Operation(operationId = "getSilence", summary = "Get a silence")
+    Silence get(@PathVariable @Min(1) long id) {
+        return store.read(view -> require(view, id));
+    }
+
+    @PostMapping(produces = JSON)
+    @Operation(operationId = "createSilence", summary = "Silence alerts", description = """
+            Matching alerts still fire and are listed, but are not delivered until the silence ends.""")
+    @ApiResponse(responseCode = "201", description = "The new silence",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = Silence.class)))
+    ResponseEntity<?> create(@Valid @RequestBody SilenceRequest body, WriteRequest request) {
+        if (!Signal.LABELS.containsAll(body.labels().keySet())) {
+            throw ProblemException.ofField(ProblemCode.INVALID_VALUE, "labels", "must have only the keys " + new TreeSet<>(Signal.LABELS));
+        }
+        if (body.rule().isEmpty() && body.labels().isEmpty()) {
+            throw ProblemException.ofField(ProblemCode.INVALID_VALUE, "labels", "must not be empty without a rule, which would silence every alert");
+        }
+        String caller = Caller.current().name();
+        return writes.execute(request, Optional.of(body), change -> {
+            if (active(change).size() >= Page.MAX_LIMIT) {
+                throw new ProblemException(TOO_MANY, "At most " + Page.MAX_LIMIT + " silences can be active. Replace some with a broader one.");
+            }
+            Instant now = change.now();
+            Silence silence = new Silence(change.revision().next().value(), body.rule(), body.labels(), body.reason(), caller,
+                    now, now.plus(body.duration()), Revision.NONE);
+            String message = "%s silenced %s%s until %s: %s".formatted(
+                    caller,
+                    body.rule().map(AlertType::name).orElse("all alerts"),
+                    body.labels().isEmpty() ? "" : " with " + new TreeMap<>(body.labels()),
+                    silence.endsAt().truncatedTo(ChronoUnit.SECONDS),
+                    body.reason());
+            change.record(JournalEntry.of(AlertEvent.SILENCE_CREATED, caller, message).with(Map.of("silence", silence.id())));
+            return ResponseEntity.created(URI.create("/api/v1/silences/" + silence.id()))
+                    .body(change.put(AlertResources.SILENCE, silence));
+        });
+    }
+
+    @DeleteMapping("/{id}")
+    @Operation(operationId = "deleteSilence", summary = "End a silence", description = "The alerts that it withheld are delivered if they still fire.")
+    @ApiResponse(responseCode = "204", description = "Ended", content = @Content)
+    ResponseEntity<?> delete(@PathVariable @Min(1) long id, WriteRequest request) {
+        String caller = Caller.current().name();
+        return writes.execute(request, Optional.empty(), change -> {
+            request.preconditions().require("silence " + id, Optional.of(require(change, id).version()));
+            change.record(JournalEntry.of(AlertEvent.SILENCE_ENDED, caller, caller + " ended silence " + id + ".").with(Map.of("silence", id)));
+            change.delete(AlertResources.SILENCE, id);
+            return ResponseEntity.noContent().build();
+        });
+    }
+
+    private static List<Silence> active(StateView view) {
+        Instant now = view.now();
+        return view.resources(AlertResources.SILENCE).stream().filter(silence -> silence.isActive(now)).toList();
+    }
+
+    private static Silence require(StateView view, long id) {
+        return view.resource(AlertResources.SILENCE, id)
+                .filter(silence -> silence.isActive(view.now()))
+                .orElseThrow(() -> new ProblemException(
+                        NOT_FOUND, "Silence " + id + " does not exist or has ended; GET /api/v1/silences lists the active ones."));
+    }
+}

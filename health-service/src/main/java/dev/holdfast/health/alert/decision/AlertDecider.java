@@ -1,0 +1,101 @@
+package dev.holdfast.health.alert.decision;
+
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.id.Revision;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+/** Fires an alert when its condition has held for the rule's pending period, and resolves it when the condition ends. */
+public final class AlertDecider {
+
+    /** Keeps a condition that flaps in one alert. */
+    static final Duration RESOLVE_DELAY = Duration.ofSeconds(10);
+
+    /** Longer than another replica needs to take over a cluster, list its backups and report. */
+    static final Duration MISSING_SIGNAL_TIMEOUT = Duration.ofMinutes(3);
+
+    private AlertDecider() {}
+
+    public static AlertDecision decide(AlertState state, Conditions conditions, AlertDecision.Timers before) {
+        Instant now = state.now();
+        // Of several replicas that report on one resource, any breach counts.
+        Map<AlertKey, Signal> breached = new HashMap<>();
+        conditions.signals().stream()
+                .filter(signal -> state.rule(signal.rule()).isBreachedBy(signal))
+                .forEach(signal -> breached.put(AlertKey.of(signal), signal));
+        Set<AlertKey> firing = state.firing().stream().map(Alert::key).collect(Collectors.toSet());
+        AlertDecision.Timers timers = new AlertDecision.Timers(new HashMap<>(), new HashMap<>(), new HashMap<>());
+
+        List<Alert> fire = new ArrayList<>();
+        breached.forEach((key, signal) -> {
+            Set<AlertKey> causes = conditions.causes().getOrDefault(key, Set.of());
+            // While a cause fires, the pending period does not run. While one is pending, the alert only waits for it.
+            if (firing.contains(key) || causes.stream().anyMatch(firing::contains)) {
+                return;
+            }
+            Instant since = continueTimer(key, before.breachedSince(), timers.breachedSince(), now);
+            AlertRule rule = state.rule(key.rule());
+            if (hasElapsed(since, rule.pendingPeriod(), now) && causes.stream().noneMatch(breached::containsKey)) {
+                fire.add(newAlert(signal, rule, since));
+            }
+        });
+        fire.sort(Comparator.comparing(Alert::severity).reversed().thenComparing(Alert::summary));
+
+        List<AlertDecision.Resolution> resolve = new ArrayList<>();
+        List<Alert> release = new ArrayList<>();
+        for (Alert alert : state.firing()) {
+            if (!breached.containsKey(alert.key())) {
+                findResolution(alert.key(), state, conditions, before, timers)
+                        .ifPresent(reason -> resolve.add(new AlertDecision.Resolution(alert, reason)));
+            } else if (alert.releasedAt().isEmpty() && state.silencesOf(alert.key()).isEmpty()) {
+                release.add(alert);
+            }
+        }
+        List<Silence> ended = state.silences().stream().filter(silence -> !silence.isActive(now)).toList();
+        return new AlertDecision(fire, resolve, release, ended, timers);
+    }
+
+    /** Returns an alert that is not stored yet. */
+    public static Alert newAlert(Signal signal, AlertRule rule, Instant since) {
+        return new Alert(0, rule.id(), rule.severity(), signal.labels(), signal.summary(), since,
+                Optional.empty(), Optional.empty(), Optional.empty(), Revision.NONE);
+    }
+
+    private static Optional<String> findResolution(
+            AlertKey key, AlertState state, Conditions conditions, AlertDecision.Timers before, AlertDecision.Timers after) {
+        Instant now = state.now();
+        if (!state.rule(key.rule()).enabled()) {
+            return Optional.of("the rule was disabled");
+        }
+        if (!conditions.undecidable().contains(key)) {
+            Instant since = continueTimer(key, before.clearSince(), after.clearSince(), now);
+            return hasElapsed(since, RESOLVE_DELAY, now) ? Optional.of("the condition has ended") : Optional.empty();
+        }
+        if (!conditions.reporterIsLive()) {
+            return Optional.empty();
+        }
+        Instant since = continueTimer(key, before.missingSince(), after.missingSince(), now);
+        return hasElapsed(since, MISSING_SIGNAL_TIMEOUT, now)
+                ? Optional.of("the value is no longer reported")
+                : Optional.empty();
+    }
+
+    /** Starts again if the store's clock was set back. */
+    private static Instant continueTimer(AlertKey key, Map<AlertKey, Instant> before, Map<AlertKey, Instant> after, Instant now) {
+        Instant since = before.getOrDefault(key, now);
+        since = since.isAfter(now) ? now : since;
+        after.put(key, since);
+        return since;
+    }
+
+    private static boolean hasElapsed(Instant since, Duration period, Instant now) {
+        return !now.isBefore(since.plus(period));
+    }
+}

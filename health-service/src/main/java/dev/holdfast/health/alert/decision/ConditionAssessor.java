@@ -1,0 +1,212 @@
+package dev.holdfast.health.alert.decision;
+
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.Observer;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.Redundancy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/** Derives signals from the cluster state, combines them with the reported ones, and relates effects to their causes. */
+public final class ConditionAssessor {
+
+    public static final String FAILOVER_SERVICE = "failover-service";
+
+    private static final List<String> SERVICES = List.of(FAILOVER_SERVICE, "region-service");
+
+    /** The rules whose signals come from replica reports. For the others, a missing signal means a healthy resource. */
+    private static final Set<AlertType> REPORTED = Set.of(
+            AlertType.FAILOVER_NOT_READY,
+            AlertType.DURABILITY_WEAKENED,
+            AlertType.REPLICATION_LAG,
+            AlertType.DISK_SPACE_LOW,
+            AlertType.CERTIFICATE_EXPIRING,
+            AlertType.BACKUP_STALE,
+            AlertType.BACKUP_FAILING,
+            AlertType.VERIFICATION_FAILED,
+            AlertType.DRILL_OBJECTIVE_MISSED);
+
+    /** A region's alert continues above this share of down nodes, so that a gradual recovery is one incident. */
+    private static final int RECOVERED_PERCENT = 10;
+
+    private static final AlertKey NO_QUORUM = new AlertKey(AlertType.NO_OBSERVER_QUORUM, Map.of());
+
+    private final ClusterState cluster;
+    private final AlertState alerts;
+    private final Map<String, Node> nodes = new HashMap<>();
+    private final List<Signal> signals = new ArrayList<>();
+    private final Map<AlertKey, Set<AlertKey>> causes = new HashMap<>();
+
+    private ConditionAssessor(ClusterState cluster, AlertState alerts) {
+        this.cluster = cluster;
+        this.alerts = alerts;
+        cluster.clusters().values().forEach(snapshot -> snapshot.nodes().forEach(node -> nodes.put(node.id().value(), node)));
+    }
+
+    /**
+     * Assesses all rules except {@code STORE_UNAVAILABLE}.
+     *
+     * @param liveServices the control services that have a current report
+     * @param reported the signals in those reports
+     */
+    public static Conditions assess(
+            ClusterState cluster,
+            AlertState alerts,
+            List<Observer> observers,
+            Set<String> liveServices,
+            List<Signal> reported) {
+        ConditionAssessor assessor = new ConditionAssessor(cluster, alerts);
+        assessor.assessRegions();
+        cluster.clusters().values().forEach(assessor::assessCluster);
+        assessor.assessControlPlane(observers, liveServices);
+        reported.forEach(assessor::addReported);
+        Set<AlertKey> known = assessor.signals.stream().map(AlertKey::of).collect(Collectors.toSet());
+        Set<AlertKey> undecidable = alerts.firing().stream()
+                .map(Alert::key)
+                .filter(key -> REPORTED.contains(key.rule()) && !known.contains(key) && assessor.exists(key.labels()))
+                .collect(Collectors.toSet());
+        return new Conditions(assessor.signals, assessor.causes, undecidable, liveServices.contains(FAILOVER_SERVICE));
+    }
+
+    private void assessRegions() {
+        Map<RegionId, Integer> total = new HashMap<>();
+        Map<RegionId, Integer> down = new HashMap<>();
+        for (ClusterSnapshot snapshot : cluster.clusters().values()) {
+            for (Node node : monitoredNodes(snapshot)) {
+                total.merge(node.region(), 1, Integer::sum);
+                down.merge(node.region(), isDown(snapshot, node) ? 1 : 0, Integer::sum);
+            }
+        }
+        long threshold = alerts.rule(AlertType.REGION_DOWN).threshold();
+        total.forEach((region, count) -> {
+            AlertKey key = regionDown(region);
+            int failed = down.getOrDefault(region, 0);
+            long percent = 100L * failed / count;
+            boolean recovering = percent > RECOVERED_PERCENT
+                    && alerts.firing().stream().anyMatch(alert -> alert.key().equals(key));
+            signals.add(new Signal(
+                    key.rule(),
+                    key.labels(),
+                    recovering ? Math.max(percent, threshold) : percent,
+                    "%d of %d nodes in region %s are down.".formatted(failed, count, region)));
+        });
+    }
+
+    private void assessCluster(ClusterSnapshot snapshot) {
+        ClusterId id = snapshot.cluster().id();
+        Map<String, String> labels = Signal.labelsOf(id);
+        List<Node> monitored = monitoredNodes(snapshot);
+        List<Node> down = monitored.stream().filter(node -> isDown(snapshot, node)).toList();
+        AlertKey clusterDown = new AlertKey(AlertType.CLUSTER_DOWN, labels);
+        AlertKey blocked = new AlertKey(AlertType.FAILOVER_BLOCKED, labels);
+        Set<AlertKey> regions = down.stream().map(node -> regionDown(node.region())).collect(Collectors.toSet());
+
+        snapshot.primary()
+                .flatMap(primary -> primary.record().blocked())
+                .ifPresent(rejection -> add(blocked, "Failover of cluster %s is blocked: %s.".formatted(id, rejection.reason()), Set.of()));
+        causes.put(new AlertKey(AlertType.FAILOVER_NOT_READY, labels), union(regions, Set.of(blocked, clusterDown, NO_QUORUM)));
+        if (down.isEmpty()) {
+            return;
+        }
+        if (snapshot.unavailable()) {
+            // A cluster that spans regions is meant to survive the loss of one, so its outage is a separate incident.
+            boolean singleRegion = monitored.stream().map(Node::region).distinct().count() == 1;
+            add(clusterDown,
+                    "Cluster %s cannot serve requests; %d of its %d nodes are down.".formatted(id, down.size(), monitored.size()),
+                    singleRegion ? regions : Set.of());
+        }
+        findLostRedundancy(snapshot, monitored).ifPresent(summary -> add(
+                new AlertKey(AlertType.REDUNDANCY_LOST, labels), summary, union(regions, Set.of(clusterDown))));
+        for (Node node : down) {
+            add(new AlertKey(AlertType.NODE_DOWN, Signal.labelsOf(node)),
+                    "Node %s of cluster %s is down.".formatted(node.id(), id),
+                    Set.of(regionDown(node.region()), clusterDown));
+        }
+    }
+
+    private static Optional<String> findLostRedundancy(ClusterSnapshot snapshot, List<Node> monitored) {
+        ClusterId id = snapshot.cluster().id();
+        List<Node> healthy = monitored.stream().filter(node -> !isDown(snapshot, node)).toList();
+        if (healthy.size() == 1) {
+            return Optional.of("Node %s is the last healthy node of cluster %s.".formatted(healthy.getFirst().id(), id));
+        }
+        boolean lacksSpare = snapshot.cluster().settings().redundancy() == Redundancy.N_PLUS_ONE
+                && healthy.stream().noneMatch(snapshot::isInactiveSpare);
+        return lacksSpare ? Optional.of("Cluster " + id + " has no healthy spare left.") : Optional.empty();
+    }
+
+    private void assessControlPlane(List<Observer> observers, Set<String> liveServices) {
+        for (String service : SERVICES) {
+            if (!liveServices.contains(service)) {
+                add(degraded(service), "No replica of " + service + " reports to the store.", Set.of());
+            }
+        }
+        List<Observer> live = observers.stream().filter(Observer::live).toList();
+        int expected = Math.max(live.size(), live.stream().mapToInt(Observer::declaredObservers).max().orElse(1));
+        long voters = live.stream().filter(Observer::canVote).count();
+        String count = "%d of %d observers can vote".formatted(voters, expected);
+        if (voters <= expected / 2) {
+            add(NO_QUORUM, count + ", so node failures are not detected.", Set.of());
+        }
+        if (voters < expected) {
+            add(degraded("health-service"), count + ".", Set.of(NO_QUORUM));
+        }
+    }
+
+    /** A report may be older than the deletion of its resource, and an observer does not know a node's other labels. */
+    private void addReported(Signal signal) {
+        if (exists(signal.labels())) {
+            Node node = nodes.get(signal.labels().get(Signal.NODE));
+            signals.add(node == null ? signal : new Signal(signal.rule(), Signal.labelsOf(node), signal.value(), signal.summary()));
+        }
+    }
+
+    private boolean exists(Map<String, String> labels) {
+        String node = labels.get(Signal.NODE);
+        String id = labels.get(Signal.CLUSTER);
+        return (node == null || nodes.containsKey(node)) && (id == null || cluster.clusters().containsKey(new ClusterId(id)));
+    }
+
+    private void add(AlertKey key, String summary, Set<AlertKey> possibleCauses) {
+        signals.add(Signal.of(key.rule(), key.labels(), Optional.of(summary)));
+        causes.put(key, possibleCauses);
+    }
+
+    /** Omits nodes that an operator has disabled, nodes without a verdict, and instances that are still starting. */
+    private static List<Node> monitoredNodes(ClusterSnapshot snapshot) {
+        return snapshot.nodes().stream()
+                .filter(node -> node.adminState() == AdminState.ENABLED)
+                .filter(node -> node.releaseNumber().isEmpty() || node.synchronizedIn().isPresent())
+                .filter(node -> snapshot.healthOf(node.id()).flatMap(NodeHealth::decided).isPresent())
+                .toList();
+    }
+
+    /** Uses the last decision, so that losing the observers' quorum resolves nothing. */
+    private static boolean isDown(ClusterSnapshot snapshot, Node node) {
+        return snapshot.healthOf(node.id()).filter(NodeHealth::routable).isEmpty();
+    }
+
+    private static AlertKey regionDown(RegionId region) {
+        return new AlertKey(AlertType.REGION_DOWN, Map.of(Signal.REGION, region.value()));
+    }
+
+    private static AlertKey degraded(String component) {
+        return new AlertKey(AlertType.CONTROL_PLANE_DEGRADED, Map.of(Signal.COMPONENT, component));
+    }
+
+    private static Set<AlertKey> union(Set<AlertKey> first, Set<AlertKey> second) {
+        return Stream.concat(first.stream(), second.stream()).collect(Collectors.toSet());
+    }
+}

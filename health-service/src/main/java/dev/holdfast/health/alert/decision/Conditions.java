@@ -1,0 +1,14 @@
+package dev.holdfast.health.alert.decision;
+
+import dev.holdfast.model.alert.Signal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+/**
+ * The signals of all rules at one time.
+ *
+ * @param causes for each condition, the conditions that would explain it
+ * @param undecidable the firing alerts that have no signal although their resource exists
+ * @param reporterIsLive whether failover-service, which reports most signals, has a current report
+ */
+public record Conditions(List<Signal> signals, Map<AlertKey, Set<AlertKey>> causes, Set<AlertKey> undecidable, boolean reporterIsLive) {}

@@ -1,0 +1,51 @@
+package dev.holdfast.health.alert.state;
+
+import dev.holdfast.health.alert.decision.Alert;
+import dev.holdfast.health.alert.decision.Silence;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Severity;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+/**
+ * An alert as the API and webhooks present it.
+ *
+ * @param silencedBy the IDs of the active silences that match a firing alert
+ */
+public record AlertView(
+        long id,
+        AlertType rule,
+        State state,
+        Severity severity,
+        Map<String, String> labels,
+        String summary,
+        String runbookUrl,
+        Instant startedAt,
+        Optional<Instant> resolvedAt,
+        Optional<Alert.Acknowledgement> acknowledgement,
+        List<Long> silencedBy) {
+
+    /** Whether the condition still holds. */
+    public enum State {
+        FIRING,
+        RESOLVED
+    }
+
+    public static AlertView of(Alert alert, List<Silence> silences, AlertSettings settings) {
+        boolean firing = alert.resolvedAt().isEmpty();
+        return new AlertView(
+                alert.id(),
+                alert.rule(),
+                firing ? State.FIRING : State.RESOLVED,
+                alert.severity(),
+                new TreeMap<>(alert.labels()),
+                alert.summary(),
+                settings.runbookUrl(alert.rule()),
+                alert.startedAt(),
+                alert.resolvedAt(),
+                alert.acknowledgement(),
+                firing ? silences.stream().map(Silence::id).toList() : List.of());
+    }
+}

@@ -1,0 +1,275 @@
+package dev.holdfast.health.alert;
+
+import dev.holdfast.api.json.StoredFormat;
+import dev.holdfast.health.alert.decision.Alert;
+import dev.holdfast.health.alert.decision.AlertRule;
+import dev.holdfast.health.alert.decision.Silence;
+import dev.holdfast.health.alert.state.AlertResources;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Severity;
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
+import dev.holdfast.platform.store.ReplicaReports;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+class AlertEvaluationTest {
+
+    private final AlertFixture world = new AlertFixture();
+    private final List<Node> shop = world.declare("shop", List.of("east", "east", "east", "east"));
+
+    @Test
+    void firesAfterPendingPeriodAndResolvesAfterRecovery() {
+        world.setHealth(shop.subList(0, 1), HealthStatus.UNHEALTHY);
+        world.run(30);
+        assertThat(world.firing()).isEmpty();
+
+        world.run(10);
+        assertThat(world.firing()).singleElement().satisfies(alert -> {
+            assertThat(alert.summary()).isEqualTo("Node shop-0 of cluster shop is down.");
+            assertThat(alert.labels()).isEqualTo(Map.of("region", "east", "cluster", "shop", "node", "shop-0"));
+        });
+        assertThat(world.meters.get("holdfast.alerts.firing").tags("rule", "node_down", "severity", "warning").gauge().value()).isEqualTo(1);
+
+        world.setHealth(shop, HealthStatus.HEALTHY);
+        world.run(15);
+        assertThat(world.firing()).isEmpty();
+        assertThat(world.resolved()).hasSize(1);
+    }
+
+    @Test
+    void shortFailuresDoNotAddUpAndShortRecoveriesDoNotResolve() {
+        for (int i = 0; i < 5; i++) {
+            fail(shop.subList(0, 1), 20);
+            recover(shop, 5);
+        }
+        assertThat(world.firing()).isEmpty();
+
+        for (int i = 0; i < 5; i++) {
+            fail(shop.subList(0, 1), 40);
+            recover(shop, 5);
+        }
+        assertThat(world.firing()).hasSize(1);
+        assertThat(world.resolved()).isEmpty();
+    }
+
+    @Test
+    void gradualLossAndRecoveryOfRegionIsOneAlert() {
+        List<Node> west = new ArrayList<>();
+        for (int cluster = 0; cluster < 10; cluster++) {
+            List<String> regions = new ArrayList<>(Collections.nCopies(10, "west"));
+            // Even clusters lose their redundancy, and odd ones all of their nodes.
+            regions.addAll(cluster % 2 == 0 ? List.of("east") : List.of());
+            west.addAll(world.declare("c" + cluster, regions).subList(0, 10));
+        }
+        for (int i = 0; i < 100; i += 20) {
+            fail(west.subList(i, i + 20), 5);
+        }
+        world.run(180);
+        assertThat(world.firing()).extracting(Alert::summary).containsExactly("100 of 100 nodes in region west are down.");
+
+        for (int i = 0; i < 100; i += 10) {
+            recover(west.subList(i, i + 10), 30);
+        }
+        assertThat(world.firing()).isEmpty();
+        assertThat(world.resolved()).extracting(Alert::rule).containsExactly(AlertType.REGION_DOWN);
+    }
+
+    @Test
+    void nodeThatStaysDownAfterItsRegionRecoversFires() {
+        List<Node> west = world.declare("web", Collections.nCopies(20, "west"));
+        fail(west, 60);
+        recover(west.subList(1, 20), 60);
+
+        assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN);
+    }
+
+    @Test
+    void flappingRegionDoesNotHideItsNodes() {
+        List<Node> west = world.declare("web", Collections.nCopies(8, "west"));
+        for (int i = 0; i < 5; i++) {
+            fail(west.subList(0, 6), 5);
+            recover(west.subList(5, 6), 5);
+        }
+
+        assertThat(world.firingRules()).containsOnly(AlertType.NODE_DOWN).hasSize(5);
+    }
+
+    @Test
+    void regionDoesNotSuppressOutageOfClusterThatSpansRegions() {
+        List<Node> web = world.declare("web", List.of("west", "east"));
+        fail(web, 90);
+
+        assertThat(world.firingRules()).containsExactly(AlertType.REGION_DOWN, AlertType.CLUSTER_DOWN);
+    }
+
+    @Test
+    void reportsLostRedundancyButNotNodesInMaintenance() {
+        world.change(change -> change.putNodes(shop.subList(0, 2).stream().map(node -> node.withAdminState(AdminState.MAINTENANCE)).toList()));
+        fail(shop.subList(0, 2), 90);
+        assertThat(world.firing()).isEmpty();
+
+        fail(shop.subList(2, 3), 90);
+        assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN, AlertType.REDUNDANCY_LOST);
+    }
+
+    @Test
+    void blockedFailoverSuppressesFailoverNotReady() {
+        ClusterId id = new ClusterId("shop");
+        PrimaryRecord blocked = PrimaryRecord.initial(shop.getFirst().id(), 1, SyncQuorum.NONE, world.now)
+                .transitionTo(FailoverPhase.BLOCKED, world.now, Optional.of(new Rejection(Rejection.Code.TOO_FEW_STANDBYS, "no standby responds")));
+        world.change(change -> change.put(new ClusterPrimary(id, blocked, Optional.empty(), Revision.NONE)));
+        world.report(Signal.of(AlertType.FAILOVER_NOT_READY, Signal.labelsOf(id), Optional.of("not ready")));
+        world.run(180);
+
+        assertThat(world.firing()).extracting(Alert::summary).containsExactly("Failover of cluster shop is blocked: no standby responds.");
+    }
+
+    @Test
+    void losingObserversFiresAndResolvesNothing() {
+        fail(shop.subList(0, 1), 40);
+        world.liveObservers = 1;
+        world.setHealth(shop, HealthStatus.UNKNOWN);
+        world.run(180);
+        assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN, AlertType.NO_OBSERVER_QUORUM);
+
+        world.liveObservers = 2;
+        world.run(120);
+        assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN, AlertType.CONTROL_PLANE_DEGRADED);
+    }
+
+    @Test
+    void alertOutlastsItsReporterButNotItsSignal() {
+        world.report(disk(90));
+        world.run(70);
+        world.reports.remove("failover");
+        world.run(600);
+        assertThat(world.firingRules()).containsExactly(AlertType.DISK_SPACE_LOW, AlertType.CONTROL_PLANE_DEGRADED);
+
+        world.report();
+        world.run(120);
+        assertThat(world.firingRules()).containsExactly(AlertType.DISK_SPACE_LOW);
+        world.run(70);
+        assertThat(world.firing()).isEmpty();
+    }
+
+    @Test
+    void deletingNodeResolvesAlertThatIsStillReported() {
+        world.report(disk(95));
+        world.run(70);
+        world.change(change -> {
+            change.delete(shop.getFirst().id());
+            return true;
+        });
+        world.run(15);
+
+        assertThat(world.resolved()).extracting(Alert::rule).containsExactly(AlertType.DISK_SPACE_LOW);
+    }
+
+    @Test
+    void appliesChangedRule() {
+        world.report(disk(80));
+        world.run(120);
+        assertThat(world.firing()).isEmpty();
+
+        AlertRule rule = world.change(change -> change.put(AlertResources.RULE,
+                AlertRule.defaultOf(AlertType.DISK_SPACE_LOW).withThreshold(80).withSeverity(Severity.WARNING).withPendingPeriod(Duration.ZERO)));
+        world.run(5);
+        assertThat(world.firing()).extracting(Alert::severity).containsExactly(Severity.WARNING);
+
+        world.change(change -> change.put(AlertResources.RULE, rule.withEnabled(false)));
+        world.run(5);
+        assertThat(world.firing()).isEmpty();
+    }
+
+    @Test
+    void certificateFiresIfAnyObserverSeesFewDaysLeft() {
+        Map<String, String> node = Map.of(Signal.NODE, "shop-0");
+        world.report(new Signal(AlertType.CERTIFICATE_EXPIRING, node, 14, "later"));
+        world.run(70);
+        assertThat(world.firing()).isEmpty();
+
+        world.publish("health", new ReplicaReports.Report("health-service", List.of(new Signal(AlertType.CERTIFICATE_EXPIRING, node, 13, "soon"))));
+        world.run(70);
+        assertThat(world.firing()).extracting(Alert::labels).containsExactly(Signal.labelsOf(shop.getFirst()));
+    }
+
+    @Test
+    void limitsAlertsPerTransaction() {
+        List<Node> web = world.declare("web", Collections.nCopies(200, "east"));
+        fail(web.subList(0, 70), 35);
+        assertThat(world.firing()).hasSize(AlertReconciler.MAX_CHANGES);
+
+        world.run(5);
+        assertThat(world.firing()).hasSize(70);
+    }
+
+    @Test
+    void prunesOldHistory() {
+        fail(shop.subList(0, 1), 40);
+        recover(shop, 15);
+        world.now = world.now.plus(AlertReconciler.HISTORY);
+        fail(shop.subList(1, 2), 45);
+
+        assertThat(world.firing()).hasSize(1);
+        assertThat(world.resolved()).isEmpty();
+    }
+
+    @Test
+    void controlPlaneSnapshotHasSilencesButNoAlerts() {
+        fail(shop.subList(0, 2), 40);
+        recover(shop.subList(0, 1), 15);
+        world.silence(Map.of(Signal.NODE, "shop-3"), Duration.ofHours(1));
+
+        assertThat(world.store.<ControlPlaneSnapshot>read(ControlPlaneSnapshot::of).resources())
+                .extracting(resource -> resource.id().kind())
+                .containsExactly("silence");
+    }
+
+    @Test
+    void everyRuleHasRunbookAndIsDocumented() {
+        for (AlertType rule : AlertType.values()) {
+            assertThat(Path.of("../docs", rule.runbookPath())).exists();
+            assertThat(Path.of("../docs/guides/alerts.md")).content().contains("[`" + rule + "`](../" + rule.runbookPath() + ")");
+        }
+    }
+
+    @Test
+    void storedFormatsAreUnchanged() {
+        StoredFormat.verify("alerts", Map.of(
+                "firing-alert", Alert.class,
+                "resolved-alert", AlertResources.ResolvedAlert.class,
+                "alert-rule", AlertRule.class,
+                "silence", Silence.class));
+    }
+
+    private Signal disk(int percent) {
+        return new Signal(AlertType.DISK_SPACE_LOW, Signal.labelsOf(shop.getFirst()), percent, "full");
+    }
+
+    private void fail(List<Node> nodes, int seconds) {
+        world.setHealth(nodes, HealthStatus.UNHEALTHY);
+        world.run(seconds);
+    }
+
+    private void recover(List<Node> nodes, int seconds) {
+        world.setHealth(nodes, HealthStatus.HEALTHY);
+        world.run(seconds);
+    }
+}

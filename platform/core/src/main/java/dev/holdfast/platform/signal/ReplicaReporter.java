@@ -1,0 +1,63 @@
+package dev.holdfast.platform.signal;
+
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.store.ReplicaReports;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+/** Periodically publishes this replica's signals. A report without signals still shows that the replica is live. */
+public final class ReplicaReporter implements Reconciler<String> {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final ReplicaReports reports;
+    private final String service;
+    private final String replica;
+    private final List<SignalSource> sources;
+    private final InstantSource clock;
+    private volatile Optional<Instant> failingSince = Optional.empty();
+
+    public ReplicaReporter(
+            ReplicaReports reports, String service, String replica, List<SignalSource> sources, InstantSource clock) {
+        this.reports = reports;
+        this.service = service;
+        this.replica = replica;
+        this.sources = List.copyOf(sources);
+        this.clock = clock;
+    }
+
+    /** Returns since when the store has rejected every report, on the local clock; empty if it accepted the last. */
+    public Optional<Instant> failingSince() {
+        return failingSince;
+    }
+
+    @Override
+    public Set<String> keys() {
+        return Set.of(replica);
+    }
+
+    @Override
+    public Optional<String> leaseName(String key) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Duration reconcile(String key, ReconcileContext context) {
+        Instant startedAt = clock.instant();
+        List<Signal> signals =
+                sources.stream().flatMap(source -> source.signals().stream()).toList();
+        try {
+            reports.publish(replica, new ReplicaReports.Report(service, signals));
+        } catch (RuntimeException e) {
+            failingSince = Optional.of(failingSince.orElse(startedAt));
+            throw e;
+        }
+        failingSince = Optional.empty();
+        return INTERVAL;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.holdfast.platform.store.postgres;
+
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import dev.holdfast.platform.store.ReplicaReports;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+/** Stores replica reports in an unlogged table, so that they produce no WAL. */
+final class PostgresReplicaReports implements ReplicaReports {
+
+    /** Symmetric, so that a report expires even if the store's clock was set back. */
+    private static final String IS_CURRENT =
+            "abs(extract(epoch FROM clock_timestamp() - reported_at)) < " + TIME_TO_LIVE.toSeconds();
+
+    private static final Logger log = LoggerFactory.getLogger(PostgresReplicaReports.class);
+
+    private final StoreTransactions transactions;
+    private final JdbcClient jdbc;
+
+    PostgresReplicaReports(StoreTransactions transactions, JdbcClient jdbc) {
+        this.transactions = transactions;
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public void publish(String replica, Report report) {
+        String document = ColumnCodec.write(report);
+        transactions.write(() -> {
+            jdbc.sql("""
+                    INSERT INTO replica_report (replica, document, reported_at)
+                    VALUES (:replica, :document, clock_timestamp())
+                    ON CONFLICT (replica) DO UPDATE SET document = excluded.document, reported_at = excluded.reported_at""")
+                    .param("replica", replica)
+                    .param("document", document)
+                    .update();
+            return jdbc.sql("DELETE FROM replica_report WHERE replica IN (SELECT replica FROM replica_report WHERE NOT "
+                            + IS_CURRENT + " FOR UPDATE SKIP LOCKED)")
+                    .update();
+        });
+    }
+
+    @Override
+    public List<Report> current() {
+        return transactions
+                .read(() -> jdbc.sql("SELECT document FROM replica_report WHERE " + IS_CURRENT + " ORDER BY reported_at")
+                        .query((row, _) -> row.getString("document"))
+                        .list())
+                .stream()
+                .flatMap(PostgresReplicaReports::parse)
+                .toList();
+    }
+
+    /** A newer replica may report a rule that this one lacks, which must not hide the other reports. */
+    private static Stream<Report> parse(String document) {
+        try {
+            return Stream.of(ColumnCodec.read(document, Report.class));
+        } catch (JacksonException e) {
+            log.warn("Ignoring a replica report that this version cannot read: {}", e.getOriginalMessage());
+            return Stream.empty();
+        }
+    }
+}
