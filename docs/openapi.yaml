@@ -10195,6 +10195,10 @@ components:
         confirmed:
           $ref: "#/components/schemas/WalPosition"
           description: "Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary."
+        diskUsedPercent:
+          type: "integer"
+          format: "int32"
+          description: "Usage of the file system of the data or the WAL, whichever is fuller. Absent if unknown."
     NodeDeclaration:
       type: "object"
       properties:

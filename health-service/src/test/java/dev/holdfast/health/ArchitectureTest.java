@@ -19,7 +19,8 @@ class ArchitectureTest {
                     "dev.holdfast.health.verdict",
                     "dev.holdfast.health.opinion",
                     "dev.holdfast.health.isolation",
-                    "dev.holdfast.health.alert.decision", "dev.holdfast.health.dependency")
+                    "dev.holdfast.health.alert.decision",
+                    "dev.holdfast.health.dependency")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -31,7 +32,8 @@ class ArchitectureTest {
                     "dev.holdfast.health.verdict",
                     "dev.holdfast.health.opinion",
                     "dev.holdfast.health.isolation",
-                    "dev.holdfast.health.alert.decision", "dev.holdfast.health.dependency");
+                    "dev.holdfast.health.alert.decision",
+                    "dev.holdfast.health.dependency");
 
     @ArchTest
     static final ArchRule featuresHaveNoCycles =

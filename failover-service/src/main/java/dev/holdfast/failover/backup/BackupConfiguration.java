@@ -73,7 +73,11 @@ class BackupConfiguration {
 
     @Bean
     Controller<ClusterId> backupReconciler(
-            ReconcilerRuntime runtime, ClusterStateReplica replica, BackupQueries queries, JobClient jobs, BackupSignals signals) {
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            BackupQueries queries,
+            JobClient jobs,
+            BackupSignals signals) {
         Controller<ClusterId> controller = runtime.newController(
                 new ControllerOptions("backups", ControllerOptions.WORKER_PER_KEY, LEASE, RETRY_INTERVAL),
                 new BackupReconciler(
@@ -81,7 +85,8 @@ class BackupConfiguration {
                         replica::state,
                         queries,
                         jobs,
-                        new BackupMetrics(runtime.meters()), signals,
+                        new BackupMetrics(runtime.meters()),
+                        signals,
                         UUID::randomUUID));
         // Listing a repository starts processes on the agents, which must not compete with a failover.
         replica.onClusterChange(id -> {

@@ -80,8 +80,7 @@ public final class BackupQueries {
         stored.state()
                 .lastVerification()
                 .filter(report -> !report.problems().isEmpty())
-                .ifPresent(
-                        report -> problems.add(VERIFICATION_FAILED + String.join(" ", report.problems())));
+                .ifPresent(report -> problems.add(VERIFICATION_FAILED + String.join(" ", report.problems())));
         return new BackupStatus(
                 id,
                 location.settings().repository().location(),

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.failover.job.JobClient;
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
@@ -66,14 +66,14 @@ final class BackupReconciler implements Reconciler<ClusterId> {
             BackupQueries queries,
             JobClient jobs,
             BackupMetrics metrics,
- BackupSignals signals,
+            BackupSignals signals,
             Supplier<UUID> ids) {
         this.store = store;
         this.cache = cache;
         this.queries = queries;
         this.jobs = jobs;
         this.metrics = metrics;
-this.signals = signals;
+        this.signals = signals;
         this.ids = ids;
     }
 
@@ -104,14 +104,15 @@ this.signals = signals;
     @Override
     public Duration reconcile(ClusterId id, ReconcileContext context) {
         Optional<ClusterSnapshot> cluster = store.read(view -> view.clusterSnapshot(id));
-        Optional<BackupSettings> settings = cluster.flatMap(snapshot -> snapshot.cluster().settings().backup());
+        Optional<BackupSettings> settings =
+                cluster.flatMap(snapshot -> snapshot.cluster().settings().backup());
         if (settings.isEmpty()) {
             return disable(id, cluster, context);
         }
         BackupStatus status = queries.status(id);
         metrics.update(status);
         Instant now = store.read(StateView::now);
-signals.update(status, settings.get().schedule(), now);
+        signals.update(status, settings.get().schedule(), now);
         if (status.problems().isEmpty()) {
             problemsSince.remove(id);
         }
@@ -143,7 +144,7 @@ signals.update(status, settings.get().schedule(), now);
     public void release(ClusterId cluster) {
         problemsSince.remove(cluster);
         metrics.remove(cluster);
-signals.remove(cluster);
+        signals.remove(cluster);
     }
 
     private static Optional<BackupEvent> findEvent(StateView view, BackupStatus status, boolean isNewProblem) {

@@ -10,6 +10,7 @@ import dev.holdfast.platform.operation.CronSchedules;
 import dev.holdfast.platform.signal.SignalSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.time.ZonedDateTime;
 
 /** Derives the signals of the backup alerts for the clusters that this replica owns. Thread-safe. */
 final class BackupSignals implements SignalSource {
@@ -31,8 +31,10 @@ final class BackupSignals implements SignalSource {
         Map<Boolean, List<String>> problems = status.problems().stream()
                 .collect(Collectors.partitioningBy(problem -> problem.startsWith(BackupQueries.VERIFICATION_FAILED)));
         List<Signal> signals = new ArrayList<>();
-        signals.add(Signal.of(AlertType.BACKUP_FAILING, labels, summarize(status, problems.getOrDefault(false, List.of()))));
-        signals.add(Signal.of(AlertType.VERIFICATION_FAILED, labels, summarize(status, problems.getOrDefault(true, List.of()))));
+        signals.add(Signal.of(
+                AlertType.BACKUP_FAILING, labels, summarize(status, problems.getOrDefault(false, List.of()))));
+        signals.add(Signal.of(
+                AlertType.VERIFICATION_FAILED, labels, summarize(status, problems.getOrDefault(true, List.of()))));
         status.backups().stream()
                 .map(Backup::completedAt)
                 .max(Comparator.naturalOrder())
@@ -66,7 +68,8 @@ final class BackupSignals implements SignalSource {
         return Arrays.stream(BackupType.values())
                 .flatMap(type -> schedule.expressionFor(type).stream())
                 .flatMap(cron -> Stream.ofNullable(CronSchedules.parse(cron).next(after)))
-                .mapToLong(due -> Math.max(0, Duration.between(due.toInstant(), now).toHours()))
+                .mapToLong(due ->
+                        Math.max(0, Duration.between(due.toInstant(), now).toHours()))
                 .max()
                 .orElse(0);
     }

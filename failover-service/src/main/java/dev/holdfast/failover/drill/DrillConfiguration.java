@@ -70,8 +70,6 @@ class DrillConfiguration {
 
     @Bean
     Controller<String> drillMetricsController(ReconcilerRuntime runtime, DrillMetrics metrics) {
-        return runtime.newController(
-                new ControllerOptions("drill-metrics", 1, LEASE, RETRY_INTERVAL),
-metrics);
+        return runtime.newController(new ControllerOptions("drill-metrics", 1, LEASE, RETRY_INTERVAL), metrics);
     }
 }

@@ -1,14 +1,14 @@
 package dev.holdfast.failover.drill;
 
-import dev.holdfast.model.alert.AlertType;
-import dev.holdfast.model.alert.Signal;
-import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.PlanCache;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrillMode;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -78,7 +78,10 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
             newSignals.add(Signal.of(
                     AlertType.DRILL_OBJECTIVE_MISSED,
                     Map.of(Signal.PLAN, plan.id().value()),
-                    byMode.values().stream().filter(DrillMetrics::needsAttention).findFirst().map(DrillReports::describe)));
+                    byMode.values().stream()
+                            .filter(DrillMetrics::needsAttention)
+                            .findFirst()
+                            .map(DrillReports::describe)));
         }
         export(latest);
         signals = List.copyOf(newSignals);
@@ -102,7 +105,8 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
     }
 
     private static boolean missedObjective(DrillReport report) {
-        return report.rto().verdict() == DrillReport.Verdict.MISSED || report.rpo().verdict() == DrillReport.Verdict.MISSED;
+        return report.rto().verdict() == DrillReport.Verdict.MISSED
+                || report.rpo().verdict() == DrillReport.Verdict.MISSED;
     }
 
     private void export(List<DrillReport> reports) {

@@ -47,10 +47,10 @@ public final class DrillReports {
     }
 
     static String describe(DrillReport report) {
- return "The %s drill of DR plan %s is %s. RTO: %s. RPO: %s."
+        return "The %s drill of DR plan %s is %s. RTO: %s. RPO: %s."
                 .formatted(
                         report.mode(), report.plan(), report.state(), describe(report.rto()), describe(report.rpo()));
-}
+    }
 
     private static String describe(DrillReport.Measurement measurement) {
         return "%s (measured %s, objective %s)"

@@ -1,7 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.report.FailoverSignals;
-import dev.holdfast.model.id.NodeId;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.hook.HookDispatcher;
@@ -12,7 +10,9 @@ import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.failover.report.FailoverSignals;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -214,7 +214,9 @@ final class PrimarySupervisor implements AutoCloseable {
         if (input.cluster().cluster().settings().postgresql().isPresent()) {
             lag = ReplicationLag.bytesByStandby(
                     input.reports().entrySet().stream()
-                            .collect(Collectors.toMap(Map.Entry::getKey, report -> report.getValue().position().flushed())),
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey,
+                                    report -> report.getValue().position().flushed())),
                     stored.record().primaryState().primary());
             metrics.updateLag(input.cluster(), lag);
         }

@@ -1,15 +1,15 @@
 package dev.holdfast.failover.report;
 
-import dev.holdfast.model.alert.Signal;
-import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

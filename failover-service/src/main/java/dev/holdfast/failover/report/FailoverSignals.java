@@ -1,5 +1,6 @@
 package dev.holdfast.failover.report;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import dev.holdfast.failover.promotion.model.AgentReport;
 
 /**
  * What the owner of a cluster last observed about it. Signals are derived only when they are published, because the

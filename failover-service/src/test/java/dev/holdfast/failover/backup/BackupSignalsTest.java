@@ -1,5 +1,8 @@
 package dev.holdfast.failover.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.backup.BackupSchedule;
@@ -11,8 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+
 class BackupSignalsTest {
 
     /** A Sunday, just after the weekly full backup. */
@@ -21,9 +23,15 @@ class BackupSignalsTest {
     @ParameterizedTest
     @CsvSource({"0 1 * * 0, 0 1 * * 1-6, 31, 7", "0 1 * * 0, , 31, 0", "0 1 * * 0, , 175, 7", ", , 1000, 0"})
     void countsHoursSinceFirstMissedBackup(String full, String differential, long ageHours, long overdueHours) {
-        BackupSchedule schedule = new BackupSchedule(Optional.ofNullable(full), Optional.ofNullable(differential), Optional.empty(), Optional.empty(), "UTC");
+        BackupSchedule schedule = new BackupSchedule(
+                Optional.ofNullable(full),
+                Optional.ofNullable(differential),
+                Optional.empty(),
+                Optional.empty(),
+                "UTC");
 
-        assertThat(BackupSignals.hoursOverdue(schedule, NEWEST, NEWEST.plus(Duration.ofHours(ageHours)))).isEqualTo(overdueHours);
+        assertThat(BackupSignals.hoursOverdue(schedule, NEWEST, NEWEST.plus(Duration.ofHours(ageHours))))
+                .isEqualTo(overdueHours);
     }
 
     @Test
@@ -31,7 +39,15 @@ class BackupSignalsTest {
         ClusterId db = new ClusterId("db");
         BackupSignals signals = new BackupSignals();
         signals.update(
-                new BackupStatus(db, "/backups", true, Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.empty(),
+                new BackupStatus(
+                        db,
+                        "/backups",
+                        true,
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
                         List.of(BackupQueries.VERIFICATION_FAILED + "A file is damaged.")),
                 BackupSchedule.DEFAULT,
                 NEWEST);

@@ -84,7 +84,8 @@ class ReadinessTest {
                         List.of(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(), Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty()),
                 () -> failoverScenario.reportFollowing(C, A, 1, 100));
         failoverScenario.decide();
         SyncQuorum onlyB = new SyncQuorum(1, Set.of(B));
@@ -119,7 +120,8 @@ class ReadinessTest {
                         List.of(),
                         Optional.of("disk full"),
                         Optional.empty(),
-                        Optional.empty(), Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty()),
                 () -> failoverScenario.reportDisconnected(C, 1, 100));
         failoverScenario.record = failoverScenario.record.withNotBefore(failoverScenario.now.plusSeconds(1));
         assertThat(types()).containsExactly(ConditionType.BACKOFF, ConditionType.REJOIN_FAILING);
@@ -135,7 +137,8 @@ class ReadinessTest {
                 List.of(),
                 Optional.empty(),
                 Optional.of("has a typo"),
-                Optional.empty(), Optional.empty());
+                Optional.empty(),
+                Optional.empty());
         failoverScenario.withNodeConditions(broken, () -> failoverScenario.reportPrimary(A, 1, 100, ANY_1));
         assertThat(failoverScenario.readiness().status()).isEqualTo(Status.AT_RISK);
         failoverScenario.withNodeConditions(broken, () -> failoverScenario.reportFollowing(B, A, 1, 100));
@@ -146,7 +149,13 @@ class ReadinessTest {
     @Test
     void warnsOfLogicalSlotsThatCandidateLacks() {
         NodeConditions slot = new NodeConditions(
-                Optional.empty(), Duration.ZERO, List.of("cdc"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(),
+                Duration.ZERO,
+                List.of("cdc"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         failoverScenario.withNodeConditions(slot, () -> {
             failoverScenario.reportPrimary(A, 1, 100, ANY_1);
             failoverScenario.reportFollowing(B, A, 1, 100);

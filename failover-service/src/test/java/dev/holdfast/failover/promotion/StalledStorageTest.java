@@ -22,7 +22,8 @@ class StalledStorageTest {
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty());
 
     private final FailoverScenario failoverScenario = new FailoverScenario();
 

@@ -1,11 +1,11 @@
 package dev.holdfast.gateway.control;
 
-import dev.holdfast.gateway.control.openapi.RunbookController;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.openapi.OpenApiConfiguration;
 import dev.holdfast.gateway.control.access.AccessConfiguration;
 import dev.holdfast.gateway.control.apiproxy.ApiProxyConfiguration;
 import dev.holdfast.gateway.control.openapi.OpenApiController;
+import dev.holdfast.gateway.control.openapi.RunbookController;
 import dev.holdfast.gateway.control.problem.ProblemConfiguration;
 import dev.holdfast.gateway.control.status.StatusConfiguration;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;

@@ -17,6 +17,7 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+
 /** Starts the evaluation and the delivery of alerts. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AlertSettings.class)
@@ -31,7 +32,8 @@ class AlertConfiguration {
     @Bean
     Controller<String> alertController(ReconcilerRuntime runtime, ReplicaReports reports, LocalObserver observer) {
         return runtime.newController(
-                options("alerts"), new AlertReconciler(runtime.store(), reports, observer::clusterState, runtime.meters()));
+                options("alerts"),
+                new AlertReconciler(runtime.store(), reports, observer::clusterState, runtime.meters()));
     }
 
     @Bean
@@ -53,6 +55,7 @@ class AlertConfiguration {
     }
 
     private static ControllerOptions options(String name) {
-        return new ControllerOptions(name, ControllerOptions.WORKER_PER_KEY, LEASE_DURATION, RETRY_INTERVAL, MAX_BACKOFF);
+        return new ControllerOptions(
+                name, ControllerOptions.WORKER_PER_KEY, LEASE_DURATION, RETRY_INTERVAL, MAX_BACKOFF);
     }
 }

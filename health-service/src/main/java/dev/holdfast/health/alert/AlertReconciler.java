@@ -37,6 +37,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Evaluates all rules on the replica that holds the lease, and stores the alerts that fire and resolve. */
 final class AlertReconciler implements Reconciler<String> {
 
@@ -52,17 +53,22 @@ final class AlertReconciler implements Reconciler<String> {
     /** After a longer interruption, it is unknown whether a condition has held throughout. */
     private static final Duration MAX_GAP = Duration.ofSeconds(20);
 
+    private record Series(AlertType rule, Severity severity) {}
+
     private final ClusterStateStore store;
     private final ReplicaReports reports;
     private final Supplier<Optional<ClusterState>> clusterState;
     private final MultiGauge gauge;
     private AlertDecision.Timers timers = AlertDecision.Timers.NONE;
-    private volatile Map<Tags, Integer> firingCounts = Map.of();
+    private volatile Map<Series, Integer> firingCounts = Map.of();
     private Instant evaluatedAt = Instant.EPOCH;
 
     /** @param clusterState empty while the replica's copy may be out of date */
     AlertReconciler(
-            ClusterStateStore store, ReplicaReports reports, Supplier<Optional<ClusterState>> clusterState, MeterRegistry meters) {
+            ClusterStateStore store,
+            ReplicaReports reports,
+            Supplier<Optional<ClusterState>> clusterState,
+            MeterRegistry meters) {
         this.store = store;
         this.reports = reports;
         this.clusterState = clusterState;
@@ -97,7 +103,8 @@ final class AlertReconciler implements Reconciler<String> {
                 stored.observers(),
                 current.stream().map(ReplicaReports.Report::service).collect(Collectors.toSet()),
                 current.stream().flatMap(report -> report.signals().stream()).toList());
-        AlertDecision.Timers before = evaluatedAt.plus(MAX_GAP).isBefore(state.now()) ? AlertDecision.Timers.NONE : timers;
+        AlertDecision.Timers before =
+                evaluatedAt.plus(MAX_GAP).isBefore(state.now()) ? AlertDecision.Timers.NONE : timers;
         AlertDecision decision = context.commit(
                 AlertDecider.decide(state, conditions, before),
                 AlertDecision::hasChanges,
@@ -128,7 +135,8 @@ final class AlertReconciler implements Reconciler<String> {
         Instant oldest = state.now().minus(HISTORY);
         AlertResources.resolvedAfter(change, 0, 2 * MAX_CHANGES).stream()
                 .filter(alert -> alert.resolvedAt().orElseThrow().isBefore(oldest))
-                .forEach(alert -> change.delete(AlertResources.RESOLVED, alert.version().value()));
+                .forEach(alert ->
+                        change.delete(AlertResources.RESOLVED, alert.version().value()));
     }
 
     private static void fire(StateChange change, Alert unstored, AlertState state) {
@@ -144,13 +152,15 @@ final class AlertReconciler implements Reconciler<String> {
     }
 
     private static void unsilence(StateChange change, Alert alert) {
-        Revision revision = record(change, AlertEvent.ALERT_UNSILENCED, alert, "is no longer silenced: " + alert.summary());
+        Revision revision =
+                record(change, AlertEvent.ALERT_UNSILENCED, alert, "is no longer silenced: " + alert.summary());
         change.put(AlertResources.FIRING, alert.withReleasedAt(Optional.of(revision)));
     }
 
     private static void resolve(StateChange change, AlertDecision.Resolution resolution) {
         Alert alert = resolution.alert();
-        Revision revision = record(change, AlertEvent.ALERT_RESOLVED, alert, "resolved, because " + resolution.reason() + ".");
+        Revision revision =
+                record(change, AlertEvent.ALERT_RESOLVED, alert, "resolved, because " + resolution.reason() + ".");
         change.delete(AlertResources.FIRING, alert.id());
         Alert resolved = alert.withResolvedAt(Optional.of(change.now())).withVersion(revision);
         change.put(AlertResources.RESOLVED, new AlertResources.ResolvedAlert(resolved, Revision.NONE));
@@ -168,19 +178,23 @@ final class AlertReconciler implements Reconciler<String> {
     }
 
     private void export(AlertState state) {
-        Map<Tags, Integer> counts = new HashMap<>();
-        Arrays.stream(AlertType.values()).forEach(rule -> counts.put(tags(rule, state.rule(rule).severity()), 0));
-        state.firing().forEach(alert -> counts.merge(tags(alert.rule(), alert.severity()), 1, Integer::sum));
+        Map<Series, Integer> counts = new HashMap<>();
+        Arrays.stream(AlertType.values())
+                .forEach(rule -> counts.put(new Series(rule, state.rule(rule).severity()), 0));
+        state.firing().forEach(alert -> counts.merge(new Series(alert.rule(), alert.severity()), 1, Integer::sum));
         firingCounts = counts;
         // Existing series are kept, because removing a meter takes time proportional to the size of the registry.
         gauge.register(
-                counts.keySet().stream()
-                        .<MultiGauge.Row<?>>map(tags -> MultiGauge.Row.of(tags, () -> firingCounts.getOrDefault(tags, 0)))
-                        .toList(),
-                false);
+                counts.keySet().stream().<MultiGauge.Row<?>>map(this::toRow).toList(), false);
     }
 
-    private static Tags tags(AlertType rule, Severity severity) {
-        return Tags.of("rule", rule.name().toLowerCase(Locale.ROOT), "severity", severity.name().toLowerCase(Locale.ROOT));
+    private MultiGauge.Row<?> toRow(Series series) {
+        return MultiGauge.Row.of(
+                Tags.of(
+                        "rule",
+                        series.rule().name().toLowerCase(Locale.ROOT),
+                        "severity",
+                        series.severity().name().toLowerCase(Locale.ROOT)),
+                () -> firingCounts.getOrDefault(series, 0));
     }
 }

@@ -28,7 +28,8 @@ class NotificationConfiguration {
     }
 
     @Bean
-    Controller<?> notificationController(NotificationSettings settings, ReconcilerRuntime runtime, WebhookSender sender) {
+    Controller<?> notificationController(
+            NotificationSettings settings, ReconcilerRuntime runtime, WebhookSender sender) {
         List<WebhookDelivery> deliveries = settings.webhooks().stream()
                 .map(webhook -> new WebhookDelivery(
                         webhook,

@@ -1,16 +1,11 @@
 package dev.holdfast.health.notification;
 
-import java.net.URI;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import tools.jackson.databind.JsonNode;
 import dev.holdfast.api.JournalEventView;
 import dev.holdfast.health.notification.NotificationSettings.Webhook;
 import dev.holdfast.model.journal.JournalEvent;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,11 +15,15 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import tools.jackson.databind.json.JsonMapper;
-
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Makes single attempts to deliver events and alerts. A {@code user:password@} part of a URL is sent as basic
@@ -101,7 +100,8 @@ public final class WebhookSender {
 
     private HttpRequest.Builder newRequest(URI url) {
         HttpRequest.Builder request = HttpRequest.newBuilder(url).timeout(timeout);
-        Optional.ofNullable(url.getUserInfo()).ifPresent(user -> request.header("Authorization", "Basic " + base64(user)));
+        Optional.ofNullable(url.getUserInfo())
+                .ifPresent(user -> request.header("Authorization", "Basic " + base64(user)));
         return request;
     }
 

@@ -63,7 +63,9 @@ public final class LocalObserver implements SmartLifecycle {
 
     /** Returns this replica's copy of the cluster state; empty unless it currently follows the store. */
     public Optional<ClusterState> clusterState() {
-        return Optional.ofNullable(topology).filter(ClusterStateReplica::isConnected).map(ClusterStateReplica::state);
+        return Optional.ofNullable(topology)
+                .filter(ClusterStateReplica::isConnected)
+                .map(ClusterStateReplica::state);
     }
 
     /** Returns this observer's latest check of the node. */

@@ -1,8 +1,8 @@
 package dev.holdfast.health.observer;
 
-import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.health.probe.NettyProber;
 import dev.holdfast.health.probe.Prober;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+
 /** Remembers when the certificates that health checks have seen expire. Thread-safe. */
 final class CertificateSignals implements SignalSource {
 
@@ -29,8 +30,10 @@ final class CertificateSignals implements SignalSource {
     }
 
     void record(CheckTarget target, Instant expiresAt) {
-        Duration validity = target.check().interval().multipliedBy(VALID_FOR_CHECKS).plus(MIN_VALIDITY);
-        certificates.put(target.node(), new SeenCertificate(expiresAt, clock.instant().plus(validity)));
+        Duration validity =
+                target.check().interval().multipliedBy(VALID_FOR_CHECKS).plus(MIN_VALIDITY);
+        certificates.put(
+                target.node(), new SeenCertificate(expiresAt, clock.instant().plus(validity)));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import io.netty.handler.codec.DecoderException;
 import java.net.ConnectException;

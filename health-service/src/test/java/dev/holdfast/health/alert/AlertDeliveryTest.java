@@ -1,5 +1,8 @@
 package dev.holdfast.health.alert;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.alert.decision.AlertState;
 import dev.holdfast.health.alert.delivery.AlertDelivery;
@@ -7,6 +10,7 @@ import dev.holdfast.health.alert.delivery.Receivers;
 import dev.holdfast.health.alert.delivery.StoreOutageDelivery;
 import dev.holdfast.health.alert.state.AlertResources;
 import dev.holdfast.health.alert.state.AlertSettings;
+import dev.holdfast.health.alert.state.AlertSettings.ReceiverType;
 import dev.holdfast.health.notification.WebhookSender;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Severity;
@@ -29,12 +33,9 @@ import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import tools.jackson.databind.json.JsonMapper;
-import dev.holdfast.health.alert.state.AlertSettings.ReceiverType;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class AlertDeliveryTest {
 
@@ -64,8 +65,11 @@ class AlertDeliveryTest {
         WebhookRecorder.Request first = receiver.requests().getFirst();
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-        assertThat(first.signature()).isEqualTo("sha256=" + HexFormat.of().formatHex(mac.doFinal(first.body().getBytes(StandardCharsets.UTF_8))));
-        assertThat(JSON.readTree(first.body()).at("/alerts/0/runbookUrl").asString()).isEqualTo("https://holdfast.example/runbooks/node-unhealthy.md");
+        assertThat(first.signature())
+                .isEqualTo("sha256="
+                        + HexFormat.of().formatHex(mac.doFinal(first.body().getBytes(StandardCharsets.UTF_8))));
+        assertThat(JSON.readTree(first.body()).at("/alerts/0/runbookUrl").asString())
+                .isEqualTo("https://holdfast.example/runbooks/node-unhealthy.md");
     }
 
     @Test
@@ -80,7 +84,12 @@ class AlertDeliveryTest {
         world.run(60);
 
         assertThat(received()).containsExactly("FIRING shop-0", "RESOLVED shop-0", "FIRING shop-1", "RESOLVED shop-1");
-        assertThat(world.meters.get("holdfast.alerts.deliveries").tag("result", "failed").counter().count()).isPositive();
+        assertThat(world.meters
+                        .get("holdfast.alerts.deliveries")
+                        .tag("result", "failed")
+                        .counter()
+                        .count())
+                .isPositive();
     }
 
     @Test
@@ -105,7 +114,8 @@ class AlertDeliveryTest {
 
         world.run(180);
         assertThat(received()).containsExactly("FIRING shop-5");
-        assertThat(world.store.<AlertState>read(AlertResources::read).silences()).isEmpty();
+        assertThat(world.store.<AlertState>read(AlertResources::read).silences())
+                .isEmpty();
     }
 
     @Test
@@ -121,19 +131,28 @@ class AlertDeliveryTest {
         startDelivery(ReceiverType.SLACK, Severity.WARNING);
         world.setHealth(shop.subList(0, 30), HealthStatus.UNHEALTHY);
         world.run(30);
-        world.report(Signal.of(AlertType.VERIFICATION_FAILED, Map.of(Signal.CLUSTER, "shop"), Optional.of("a < b &\nb > c")));
+        world.report(Signal.of(
+                AlertType.VERIFICATION_FAILED, Map.of(Signal.CLUSTER, "shop"), Optional.of("a < b &\nb > c")));
         world.run(5);
 
-        assertThat(JSON.readTree(receiver.requests().getFirst().body()).path("text").asString())
+        assertThat(JSON.readTree(receiver.requests().getFirst().body())
+                        .path("text")
+                        .asString())
                 .hasLineCount(21)
-                .startsWith("*CRITICAL* [prod] a &lt; b &amp; b &gt; c <https://holdfast.example/runbooks/backups-degraded.md|Runbook>\n")
+                .startsWith(
+                        "*CRITICAL* [prod] a &lt; b &amp; b &gt; c <https://holdfast.example/runbooks/backups-degraded.md|Runbook>\n")
                 .endsWith("<https://holdfast.example/|11 more>");
     }
 
     @Test
     void storeOutageIsDeliveredWithoutStore() {
-        Controller<String> outage = world.addController("store-outage", new StoreOutageDelivery(
-                world.store, receivers(ReceiverType.WEBHOOK, Severity.WARNING), () -> failingSince, new ObserverId("health-1")));
+        Controller<String> outage = world.addController(
+                "store-outage",
+                new StoreOutageDelivery(
+                        world.store,
+                        receivers(ReceiverType.WEBHOOK, Severity.WARNING),
+                        () -> failingSince,
+                        new ObserverId("health-1")));
         world.run(5);
         world.store.startOutage();
         failingSince = Optional.of(world.now);
@@ -156,10 +175,12 @@ class AlertDeliveryTest {
 
     @Test
     void invalidSettingsNameTheSettingButNotItsValue() {
-        AlertSettings.Receiver weak = new AlertSettings.Receiver(ReceiverType.WEBHOOK, receiver.url(), Optional.of("hunter2"), Severity.WARNING);
+        AlertSettings.Receiver weak = new AlertSettings.Receiver(
+                ReceiverType.WEBHOOK, receiver.url(), Optional.of("hunter2"), Severity.WARNING);
         assertThatThrownBy(() -> new AlertSettings("prod", receiver.url(), Map.of("ops", weak)))
                 .hasMessage("holdfast.alerts.receivers.ops.secret must have at least 8 characters");
-        AlertSettings.Receiver relative = new AlertSettings.Receiver(ReceiverType.SLACK, URI.create("hooks/secret"), Optional.empty(), Severity.WARNING);
+        AlertSettings.Receiver relative = new AlertSettings.Receiver(
+                ReceiverType.SLACK, URI.create("hooks/secret"), Optional.empty(), Severity.WARNING);
         assertThatThrownBy(() -> new AlertSettings("prod", receiver.url(), Map.of("ops", relative)))
                 .hasMessage("holdfast.alerts.receivers.ops.url must be an http or https URL with a host");
     }
@@ -169,9 +190,12 @@ class AlertDeliveryTest {
     }
 
     private Receivers receivers(ReceiverType type, Severity minSeverity) {
-        AlertSettings settings = new AlertSettings("prod", URI.create("https://holdfast.example"),
+        AlertSettings settings = new AlertSettings(
+                "prod",
+                URI.create("https://holdfast.example"),
                 Map.of("ops", new AlertSettings.Receiver(type, receiver.url(), Optional.of(SECRET), minSeverity)));
-        return new Receivers(settings, new WebhookSender(http, JSON, Duration.ofSeconds(20)), () -> world.now, world.meters);
+        return new Receivers(
+                settings, new WebhookSender(http, JSON, Duration.ofSeconds(20)), () -> world.now, world.meters);
     }
 
     private void incident(int from, int to) {
@@ -184,7 +208,9 @@ class AlertDeliveryTest {
     private List<String> received() {
         return receiver.requests().stream()
                 .flatMap(request -> JSON.readTree(request.body()).path("alerts").valueStream())
-                .map(alert -> alert.path("state").asString() + " " + alert.at("/labels/node").asString("") + alert.at("/labels/component").asString(""))
+                .map(alert -> alert.path("state").asString() + " "
+                        + alert.at("/labels/node").asString("")
+                        + alert.at("/labels/component").asString(""))
                 .toList();
     }
 }

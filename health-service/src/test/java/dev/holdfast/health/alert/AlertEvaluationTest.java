@@ -1,5 +1,7 @@
 package dev.holdfast.health.alert;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.health.alert.decision.AlertRule;
@@ -28,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class AlertEvaluationTest {
 
     private final AlertFixture world = new AlertFixture();
@@ -45,7 +47,12 @@ class AlertEvaluationTest {
             assertThat(alert.summary()).isEqualTo("Node shop-0 of cluster shop is down.");
             assertThat(alert.labels()).isEqualTo(Map.of("region", "east", "cluster", "shop", "node", "shop-0"));
         });
-        assertThat(world.meters.get("holdfast.alerts.firing").tags("rule", "node_down", "severity", "warning").gauge().value()).isEqualTo(1);
+        assertThat(world.meters
+                        .get("holdfast.alerts.firing")
+                        .tags("rule", "node_down", "severity", "warning")
+                        .gauge()
+                        .value())
+                .isEqualTo(1);
 
         world.setHealth(shop, HealthStatus.HEALTHY);
         world.run(15);
@@ -82,7 +89,9 @@ class AlertEvaluationTest {
             fail(west.subList(i, i + 20), 5);
         }
         world.run(180);
-        assertThat(world.firing()).extracting(Alert::summary).containsExactly("100 of 100 nodes in region west are down.");
+        assertThat(world.firing())
+                .extracting(Alert::summary)
+                .containsExactly("100 of 100 nodes in region west are down.");
 
         for (int i = 0; i < 100; i += 10) {
             recover(west.subList(i, i + 10), 30);
@@ -121,7 +130,9 @@ class AlertEvaluationTest {
 
     @Test
     void reportsLostRedundancyButNotNodesInMaintenance() {
-        world.change(change -> change.putNodes(shop.subList(0, 2).stream().map(node -> node.withAdminState(AdminState.MAINTENANCE)).toList()));
+        world.change(change -> change.putNodes(shop.subList(0, 2).stream()
+                .map(node -> node.withAdminState(AdminState.MAINTENANCE))
+                .toList()));
         fail(shop.subList(0, 2), 90);
         assertThat(world.firing()).isEmpty();
 
@@ -133,12 +144,17 @@ class AlertEvaluationTest {
     void blockedFailoverSuppressesFailoverNotReady() {
         ClusterId id = new ClusterId("shop");
         PrimaryRecord blocked = PrimaryRecord.initial(shop.getFirst().id(), 1, SyncQuorum.NONE, world.now)
-                .transitionTo(FailoverPhase.BLOCKED, world.now, Optional.of(new Rejection(Rejection.Code.TOO_FEW_STANDBYS, "no standby responds")));
+                .transitionTo(
+                        FailoverPhase.BLOCKED,
+                        world.now,
+                        Optional.of(new Rejection(Rejection.Code.TOO_FEW_STANDBYS, "no standby responds")));
         world.change(change -> change.put(new ClusterPrimary(id, blocked, Optional.empty(), Revision.NONE)));
         world.report(Signal.of(AlertType.FAILOVER_NOT_READY, Signal.labelsOf(id), Optional.of("not ready")));
         world.run(180);
 
-        assertThat(world.firing()).extracting(Alert::summary).containsExactly("Failover of cluster shop is blocked: no standby responds.");
+        assertThat(world.firing())
+                .extracting(Alert::summary)
+                .containsExactly("Failover of cluster shop is blocked: no standby responds.");
     }
 
     @Test
@@ -188,8 +204,12 @@ class AlertEvaluationTest {
         world.run(120);
         assertThat(world.firing()).isEmpty();
 
-        AlertRule rule = world.change(change -> change.put(AlertResources.RULE,
-                AlertRule.defaultOf(AlertType.DISK_SPACE_LOW).withThreshold(80).withSeverity(Severity.WARNING).withPendingPeriod(Duration.ZERO)));
+        AlertRule rule = world.change(change -> change.put(
+                AlertResources.RULE,
+                AlertRule.defaultOf(AlertType.DISK_SPACE_LOW)
+                        .withThreshold(80)
+                        .withSeverity(Severity.WARNING)
+                        .withPendingPeriod(Duration.ZERO)));
         world.run(5);
         assertThat(world.firing()).extracting(Alert::severity).containsExactly(Severity.WARNING);
 
@@ -205,7 +225,10 @@ class AlertEvaluationTest {
         world.run(70);
         assertThat(world.firing()).isEmpty();
 
-        world.publish("health", new ReplicaReports.Report("health-service", List.of(new Signal(AlertType.CERTIFICATE_EXPIRING, node, 13, "soon"))));
+        world.publish(
+                "health",
+                new ReplicaReports.Report(
+                        "health-service", List.of(new Signal(AlertType.CERTIFICATE_EXPIRING, node, 13, "soon"))));
         world.run(70);
         assertThat(world.firing()).extracting(Alert::labels).containsExactly(Signal.labelsOf(shop.getFirst()));
     }
@@ -237,7 +260,9 @@ class AlertEvaluationTest {
         recover(shop.subList(0, 1), 15);
         world.silence(Map.of(Signal.NODE, "shop-3"), Duration.ofHours(1));
 
-        assertThat(world.store.<ControlPlaneSnapshot>read(ControlPlaneSnapshot::of).resources())
+        assertThat(world.store
+                        .<ControlPlaneSnapshot>read(ControlPlaneSnapshot::of)
+                        .resources())
                 .extracting(resource -> resource.id().kind())
                 .containsExactly("silence");
     }
@@ -246,17 +271,21 @@ class AlertEvaluationTest {
     void everyRuleHasRunbookAndIsDocumented() {
         for (AlertType rule : AlertType.values()) {
             assertThat(Path.of("../docs", rule.runbookPath())).exists();
-            assertThat(Path.of("../docs/guides/alerts.md")).content().contains("[`" + rule + "`](../" + rule.runbookPath() + ")");
+            assertThat(Path.of("../docs/guides/alerts.md"))
+                    .content()
+                    .contains("[`" + rule + "`](../" + rule.runbookPath() + ")");
         }
     }
 
     @Test
     void storedFormatsAreUnchanged() {
-        StoredFormat.verify("alerts", Map.of(
-                "firing-alert", Alert.class,
-                "resolved-alert", AlertResources.ResolvedAlert.class,
-                "alert-rule", AlertRule.class,
-                "silence", Silence.class));
+        StoredFormat.verify(
+                "alerts",
+                Map.of(
+                        "firing-alert", Alert.class,
+                        "resolved-alert", AlertResources.ResolvedAlert.class,
+                        "alert-rule", AlertRule.class,
+                        "silence", Silence.class));
     }
 
     private Signal disk(int percent) {

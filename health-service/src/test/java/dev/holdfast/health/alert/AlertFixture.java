@@ -13,6 +13,7 @@ import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.Cluster;
@@ -37,7 +38,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
-import dev.holdfast.model.id.ZoneId;
 
 /** Evaluates and delivers alerts step by step, on an in-memory store with a clock that the test advances. */
 final class AlertFixture implements ReplicaReports {
@@ -55,7 +55,9 @@ final class AlertFixture implements ReplicaReports {
     AlertFixture() {
         report();
         publish("region", new Report("region-service", List.of()));
-        addController("alerts", new AlertReconciler(store, this, () -> Optional.of(store.read(ClusterStateReplica::readAll)), meters));
+        addController(
+                "alerts",
+                new AlertReconciler(store, this, () -> Optional.of(store.read(ClusterStateReplica::readAll)), meters));
     }
 
     @Override
@@ -76,7 +78,10 @@ final class AlertFixture implements ReplicaReports {
     Controller<String> addController(String name, Reconciler<String> reconciler) {
         LongSupplier nanoClock = () -> now.toEpochMilli() * 1_000_000;
         Controller<String> controller = new ReconcilerRuntime(store, store, "replica-" + ++replicas, nanoClock, meters)
-                .newController(new ControllerOptions(name, 1, Duration.ofSeconds(15), Duration.ofSeconds(1), Duration.ofSeconds(1)), reconciler);
+                .newController(
+                        new ControllerOptions(
+                                name, 1, Duration.ofSeconds(15), Duration.ofSeconds(1), Duration.ofSeconds(1)),
+                        reconciler);
         controllers.add(controller);
         return controller;
     }
@@ -95,11 +100,14 @@ final class AlertFixture implements ReplicaReports {
     /** Declares a cluster with one healthy node in each of the regions, and returns the nodes. */
     List<Node> declare(String cluster, List<String> regions) {
         List<Node> nodes = change(change -> {
-            regions.stream().distinct().filter(region -> change.region(new RegionId(region)).isEmpty())
+            regions.stream()
+                    .distinct()
+                    .filter(region -> change.region(new RegionId(region)).isEmpty())
                     .forEach(region -> change.put(StoreFixtures.region(region, ZONE.value())));
             change.put(new Cluster(new ClusterId(cluster), ClusterSettings.DEFAULT, Revision.NONE));
             return change.putNodes(IntStream.range(0, regions.size())
-                    .mapToObj(index -> StoreFixtures.node(cluster + "-" + index, cluster, regions.get(index), ZONE.value()))
+                    .mapToObj(index ->
+                            StoreFixtures.node(cluster + "-" + index, cluster, regions.get(index), ZONE.value()))
                     .toList());
         });
         setHealth(nodes, HealthStatus.HEALTHY);
@@ -108,20 +116,33 @@ final class AlertFixture implements ReplicaReports {
 
     /** Like the observers, keeps the last decision if the status is UNKNOWN. */
     void setHealth(List<Node> nodes, HealthStatus status) {
-        change(change -> nodes.stream().map(node -> {
-            Optional<NodeHealth> before = change.health(node.id());
-            return change.put(new NodeHealth(
-                    node.id(),
-                    status,
-                    status == HealthStatus.UNKNOWN ? before.flatMap(NodeHealth::decided) : Optional.of(status),
-                    0, now, "test",
-                    before.map(NodeHealth::version).orElse(Revision.NONE)));
-        }).toList());
+        change(change -> nodes.stream()
+                .map(node -> {
+                    Optional<NodeHealth> before = change.health(node.id());
+                    return change.put(new NodeHealth(
+                            node.id(),
+                            status,
+                            status == HealthStatus.UNKNOWN ? before.flatMap(NodeHealth::decided) : Optional.of(status),
+                            0,
+                            now,
+                            "test",
+                            before.map(NodeHealth::version).orElse(Revision.NONE)));
+                })
+                .toList());
     }
 
     void silence(Map<String, String> labels, Duration duration) {
-        change(change -> change.put(AlertResources.SILENCE, new Silence(
-                change.revision().value(), Optional.empty(), labels, "test", "operator", now, now.plus(duration), Revision.NONE)));
+        change(change -> change.put(
+                AlertResources.SILENCE,
+                new Silence(
+                        change.revision().value(),
+                        Optional.empty(),
+                        labels,
+                        "test",
+                        "operator",
+                        now,
+                        now.plus(duration),
+                        Revision.NONE)));
     }
 
     <T> T change(Function<StateChange, T> work) {

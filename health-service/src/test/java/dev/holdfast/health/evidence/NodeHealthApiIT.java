@@ -1,18 +1,11 @@
 package dev.holdfast.health.evidence;
 
-import dev.holdfast.model.alert.AlertType;
-import dev.holdfast.model.alert.Signal;
-import dev.holdfast.platform.store.ReplicaReports;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
-import tools.jackson.databind.JsonNode;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
@@ -23,6 +16,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.HealthServiceApplication;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -39,6 +34,7 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -51,6 +47,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
@@ -59,6 +57,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the whole service against a real store and a real HTTP server. */
 @SpringBootTest(
@@ -240,29 +239,40 @@ class NodeHealthApiIT {
     }
 
     @Test
-    void reportedSignalBecomesAlertThatCanBeAcknowledgedAndSilenced(@Autowired ReplicaReports reports) throws Exception {
-        Signal signal = Signal.of(AlertType.DRILL_OBJECTIVE_MISSED, Map.of(Signal.PLAN, "move"), Optional.of("RTO missed."));
+    void reportedSignalBecomesAlertThatCanBeAcknowledgedAndSilenced(@Autowired ReplicaReports reports)
+            throws Exception {
+        Signal signal =
+                Signal.of(AlertType.DRILL_OBJECTIVE_MISSED, Map.of(Signal.PLAN, "move"), Optional.of("RTO missed."));
         String alerts = "/api/v1/alerts?rule=DRILL_OBJECTIVE_MISSED";
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             reports.publish("test", new ReplicaReports.Report("failover-service", List.of(signal)));
-            mvc.perform(as("read", get(alerts))).andExpect(jsonPath("$.items[0].summary").value("RTO missed."));
+            mvc.perform(as("read", get(alerts)))
+                    .andExpect(jsonPath("$.items[0].summary").value("RTO missed."));
         });
         String alert = "/api/v1/alerts/" + read(as("read", get(alerts))).at("/items/0/id");
 
         mvc.perform(as("read", post(alert + "/acknowledge"))).andExpect(status().isForbidden());
-        mvc.perform(as("operate", post(alert + "/acknowledge"))).andExpect(jsonPath("$.acknowledgement.by").value("a-operate"));
+        mvc.perform(as("operate", post(alert + "/acknowledge")))
+                .andExpect(jsonPath("$.acknowledgement.by").value("a-operate"));
         JsonNode silence = read(json(as("operate", post("/api/v1/silences")), """
                 {"labels": {"plan": "move"}, "duration": "1h", "reason": "Being fixed"}"""));
         assertThat(read(as("read", get(alert))).path("silencedBy")).containsExactly(silence.path("id"));
-        mvc.perform(as("operate", delete("/api/v1/silences/" + silence.path("id")))).andExpect(status().isNoContent());
-        mvc.perform(as("read", get("/api/v1/silences"))).andExpect(jsonPath("$.items").isEmpty());
+        mvc.perform(as("operate", delete("/api/v1/silences/" + silence.path("id"))))
+                .andExpect(status().isNoContent());
+        mvc.perform(as("read", get("/api/v1/silences")))
+                .andExpect(jsonPath("$.items").isEmpty());
 
         String rule = "/api/v1/alert-rules/DRILL_OBJECTIVE_MISSED";
         mvc.perform(json(as("operate", put(rule)), "{}")).andExpect(status().isForbidden());
-        mvc.perform(json(as("admin", put(rule)), "{\"enabled\": false}")).andExpect(jsonPath("$.enabled").value(false));
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> mvc.perform(as("read", get(alert))).andExpect(jsonPath("$.state").value("RESOLVED")));
-        mvc.perform(as("read", get(alerts + "&state=RESOLVED"))).andExpect(jsonPath("$.items.length()").value(1));
-        mvc.perform(as("operate", post(alert + "/acknowledge"))).andExpect(jsonPath("$.code").value("alert-resolved"));
+        mvc.perform(json(as("admin", put(rule)), "{\"enabled\": false}"))
+                .andExpect(jsonPath("$.enabled").value(false));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> mvc.perform(as("read", get(alert)))
+                        .andExpect(jsonPath("$.state").value("RESOLVED")));
+        mvc.perform(as("read", get(alerts + "&state=RESOLVED")))
+                .andExpect(jsonPath("$.items.length()").value(1));
+        mvc.perform(as("operate", post(alert + "/acknowledge")))
+                .andExpect(jsonPath("$.code").value("alert-resolved"));
     }
 
     @ParameterizedTest
@@ -277,13 +287,16 @@ class NodeHealthApiIT {
             alert-rules/NODE_DOWN | {"pendingPeriod": "-1s"} | pendingPeriod
             """)
     void rejectsInvalidSilenceOrRule(String path, String body, String field) throws Exception {
-        MockHttpServletRequestBuilder request = path.equals("silences") ? post("/api/v1/" + path) : put("/api/v1/" + path);
+        MockHttpServletRequestBuilder request =
+                path.equals("silences") ? post("/api/v1/" + path) : put("/api/v1/" + path);
 
-        assertThat(read(json(as("admin", request), body)).at("/errors/0/field").asString()).startsWith(field);
+        assertThat(read(json(as("admin", request), body)).at("/errors/0/field").asString())
+                .startsWith(field);
     }
 
     private JsonNode read(MockHttpServletRequestBuilder request) throws Exception {
-        return HoldfastJson.jsonMapper().readTree(mvc.perform(request).andReturn().getResponse().getContentAsString());
+        return HoldfastJson.jsonMapper()
+                .readTree(mvc.perform(request).andReturn().getResponse().getContentAsString());
     }
 
     private static MockHttpServletRequestBuilder json(MockHttpServletRequestBuilder request, String body) {

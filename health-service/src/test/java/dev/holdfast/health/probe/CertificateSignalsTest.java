@@ -1,5 +1,7 @@
 package dev.holdfast.health.probe;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
@@ -9,7 +11,7 @@ import dev.holdfast.model.traffic.NodeTls;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class CertificateSignalsTest {
 
     private Instant now = Instant.parse("2026-03-01T00:00:00Z");
@@ -17,7 +19,12 @@ class CertificateSignalsTest {
     @Test
     void reportsDaysLeftUntilNodeIsNoLongerChecked() {
         CertificateSignals signals = new CertificateSignals(() -> now);
-        CheckTarget target = new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("127.0.0.1", 443), HealthCheck.DEFAULT, NodeTls.DEFAULT);
+        CheckTarget target = new CheckTarget(
+                new NodeId("shop-1"),
+                new ClusterId("shop"),
+                new Endpoint("127.0.0.1", 443),
+                HealthCheck.DEFAULT,
+                NodeTls.DEFAULT);
         signals.record(target, now.plus(Duration.ofHours(100)));
         assertThat(signals.signals()).extracting(Signal::value).containsExactly(4L);
 

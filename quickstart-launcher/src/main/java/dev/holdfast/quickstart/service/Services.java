@@ -195,7 +195,7 @@ public final class Services {
                 "holdfast.health.observer.location",
                 layout.locationOfObserver(number),
                 "holdfast.alerts.external-url",
-                "http://127.0.0.1:" + ports.control(),
+                "http://127.0.0.1:" + ports.gatewayControl(),
                 "holdfast.health.observer.declared",
                 layout.observerCount());
     }

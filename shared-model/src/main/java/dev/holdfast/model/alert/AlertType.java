@@ -1,35 +1,79 @@
 package dev.holdfast.model.alert;
 
 import java.time.Duration;
+
 /** The built-in alert rules with their defaults. The names are stored and appear in the API. */
 public enum AlertType {
     NODE_DOWN(Severity.WARNING, 30, "node-unhealthy", "A quorum of observers considers an enabled node unhealthy."),
-    REGION_DOWN(Severity.CRITICAL, 15, 75, Unit.PERCENT, "region-down",
+    REGION_DOWN(
+            Severity.CRITICAL,
+            15,
+            75,
+            Unit.PERCENT,
+            "region-down",
             "At least this share of a region's enabled nodes is down."),
     CLUSTER_DOWN(Severity.CRITICAL, 30, "cluster-down", "A cluster has no healthy primary, or no healthy node."),
-    REDUNDANCY_LOST(Severity.WARNING, 60, "redundancy-lost",
+    REDUNDANCY_LOST(
+            Severity.WARNING,
+            60,
+            "redundancy-lost",
             "After a node failure, a cluster has one healthy node left, or an N+1 cluster has no spare left."),
-    FAILOVER_BLOCKED(Severity.CRITICAL, 30, "failover-blocked", "Holdfast cannot replace a primary without an operator."),
+    FAILOVER_BLOCKED(
+            Severity.CRITICAL, 30, "failover-blocked", "Holdfast cannot replace a primary without an operator."),
     FAILOVER_NOT_READY(Severity.WARNING, 120, "failover-not-ready", "An automatic failover would not restore writes."),
-    DURABILITY_WEAKENED(Severity.CRITICAL, 120, "durability-weakened",
+    DURABILITY_WEAKENED(
+            Severity.CRITICAL,
+            120,
+            "durability-weakened",
             "A cluster with quorum durability could lose acknowledged writes."),
-    REPLICATION_LAG(Severity.WARNING, 120, 64 << 20, Unit.BYTES, "replication-lag",
+    REPLICATION_LAG(
+            Severity.WARNING,
+            120,
+            64 << 20,
+            Unit.BYTES,
+            "replication-lag",
             "A standby is at least this far behind its primary."),
-    DISK_SPACE_LOW(Severity.CRITICAL, 60, 90, Unit.PERCENT, "disk-space-low",
+    DISK_SPACE_LOW(
+            Severity.CRITICAL,
+            60,
+            90,
+            Unit.PERCENT,
+            "disk-space-low",
             "The file system of a PostgreSQL node's data or WAL is at least this full."),
-    NO_OBSERVER_QUORUM(Severity.CRITICAL, 30, "observers-without-quorum", "Too few observers can vote to reach verdicts."),
-    CERTIFICATE_EXPIRING(Severity.WARNING, 60, 14, Unit.DAYS_LEFT, "certificate-expiring",
+    NO_OBSERVER_QUORUM(
+            Severity.CRITICAL, 30, "observers-without-quorum", "Too few observers can vote to reach verdicts."),
+    CERTIFICATE_EXPIRING(
+            Severity.WARNING,
+            60,
+            14,
+            Unit.DAYS_LEFT,
+            "certificate-expiring",
             "The certificate that a node presents to health checks expires within this time."),
-    BACKUP_STALE(Severity.WARNING, 0, 6, Unit.HOURS, "backups-degraded",
+    BACKUP_STALE(
+            Severity.WARNING,
+            0,
+            6,
+            Unit.HOURS,
+            "backups-degraded",
             "A scheduled backup was due this long ago, and no backup has completed since."),
-    BACKUP_FAILING(Severity.CRITICAL, 600, "backups-degraded",
+    BACKUP_FAILING(
+            Severity.CRITICAL,
+            600,
+            "backups-degraded",
             "WAL archiving or the last backup failed, or the repository lacks a backup or WAL."),
     VERIFICATION_FAILED(Severity.CRITICAL, 0, "backups-degraded", "The last restore verification failed."),
-    DRILL_OBJECTIVE_MISSED(Severity.WARNING, 0, "drill-objective-missed",
+    DRILL_OBJECTIVE_MISSED(
+            Severity.WARNING,
+            0,
+            "drill-objective-missed",
             "The last drill of a DR plan in any mode failed, or missed its RTO or RPO."),
-    CONTROL_PLANE_DEGRADED(Severity.CRITICAL, 90, "control-plane-degraded",
+    CONTROL_PLANE_DEGRADED(
+            Severity.CRITICAL,
+            90,
+            "control-plane-degraded",
             "A control service has no live replica, or an observer is missing or isolated."),
-    STORE_UNAVAILABLE(Severity.CRITICAL, 30, "store-unavailable", "A replica of health-service cannot write to the store.");
+    STORE_UNAVAILABLE(
+            Severity.CRITICAL, 30, "store-unavailable", "A replica of health-service cannot write to the store.");
 
     /** The unit of a rule's measurement and threshold. */
     public enum Unit {

@@ -5,6 +5,7 @@ import dev.holdfast.model.topology.Node;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 /**
  * The current measurement of one alert rule for one resource. A healthy resource has a signal too, so that a missing
  * signal means that the value is unknown.
@@ -39,6 +40,12 @@ public record Signal(AlertType rule, Map<String, String> labels, long value, Str
     }
 
     public static Map<String, String> labelsOf(Node node) {
-        return Map.of(REGION, node.region().value(), CLUSTER, node.cluster().value(), NODE, node.id().value());
+        return Map.of(
+                REGION,
+                node.region().value(),
+                CLUSTER,
+                node.cluster().value(),
+                NODE,
+                node.id().value());
     }
 }

@@ -24,10 +24,16 @@ public record NodeConditions(
         Optional<String> commandFailure,
         Optional<String> blockedReason,
         Optional<WalPosition> confirmed,
- Optional<Integer> diskUsedPercent) {
+        Optional<Integer> diskUsedPercent) {
 
     public static final NodeConditions NONE = new NodeConditions(
-            Optional.empty(), Duration.ZERO, List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Duration.ZERO,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     public NodeConditions {
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);

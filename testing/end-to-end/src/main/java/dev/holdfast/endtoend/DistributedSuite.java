@@ -1,6 +1,5 @@
 package dev.holdfast.endtoend;
 
-import java.util.function.Function;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.quickstart.data.DataDirectory;
@@ -38,6 +37,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -105,7 +105,8 @@ public final class DistributedSuite implements AutoCloseable {
     }
 
     /** @param observerSettings returns additional settings, given the address at which observers reach the test */
-    static DistributedSuite start(Path directory, Function<String, Map<String, Object>> observerSettings) throws Exception {
+    static DistributedSuite start(Path directory, Function<String, Map<String, Object>> observerSettings)
+            throws Exception {
         DistributedSuite suite = new DistributedSuite(directory);
         try {
             suite.start(observerSettings);
@@ -116,7 +117,8 @@ public final class DistributedSuite implements AutoCloseable {
         return suite;
     }
 
-    private void start(Function<String, Map<String, Object>> observerSettings) throws IOException, InterruptedException, SQLException, ProcessFailedException {
+    private void start(Function<String, Map<String, Object>> observerSettings)
+            throws IOException, InterruptedException, SQLException, ProcessFailedException {
         for (int number = 1; number <= OBSERVERS; number++) {
             networks.add(NetworkNamespace.create(number));
         }
@@ -129,8 +131,9 @@ public final class DistributedSuite implements AutoCloseable {
         processes.addAll(replicas(Services.FAILOVER, failoverPorts));
         for (int number = 1; number <= OBSERVERS; number++) {
             NetworkNamespace network = network(number);
-            Map<String, Object> observer = new HashMap<>(observerSettings.apply(network(1).outerAddress()));
- observer.putAll(Map.of(
+            Map<String, Object> observer =
+                    new HashMap<>(observerSettings.apply(network(1).outerAddress()));
+            observer.putAll(Map.of(
                     "holdfast.health.observer.id", "health-" + number,
                     "holdfast.health.observer.location", "network-" + number,
                     "holdfast.health.observer.declared", OBSERVERS));

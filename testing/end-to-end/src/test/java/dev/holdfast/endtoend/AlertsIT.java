@@ -1,5 +1,8 @@
 package dev.holdfast.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.testing.Alertmanager;
 import dev.holdfast.testing.FreePort;
@@ -18,19 +21,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.core.annotation.Order;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import org.junit.jupiter.api.AutoClose;
 
 /** Loses a region of 1,000 nodes with three observers, a real Alertmanager and a webhook. The tests run in order. */
 @Tag("system")
@@ -48,7 +49,8 @@ class AlertsIT {
 
     private final int alertmanagerPort = FreePort.find();
     private final int webhookPort = FreePort.find();
-    private final List<Integer> nodePorts = Stream.generate(FreePort::find).distinct().limit(SERVERS).toList();
+    private final List<Integer> nodePorts =
+            Stream.generate(FreePort::find).distinct().limit(SERVERS).toList();
     private final List<HttpServer> west = new ArrayList<>();
     private final List<String> expected = new ArrayList<>();
 
@@ -66,11 +68,17 @@ class AlertsIT {
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         Alertmanager.program();
-        suite = DistributedSuite.start(directory.resolve("suite"), address -> Map.of(
-                "holdfast.alerts.receivers.manager.type", "alertmanager",
-                "holdfast.alerts.receivers.manager.url", "http://" + address + ":" + alertmanagerPort,
-                "holdfast.alerts.receivers.hook.type", "webhook",
-                "holdfast.alerts.receivers.hook.url", "http://" + address + ":" + webhookPort));
+        suite = DistributedSuite.start(
+                directory.resolve("suite"),
+                address -> Map.of(
+                        "holdfast.alerts.receivers.manager.type",
+                        "alertmanager",
+                        "holdfast.alerts.receivers.manager.url",
+                        "http://" + address + ":" + alertmanagerPort,
+                        "holdfast.alerts.receivers.hook.type",
+                        "webhook",
+                        "holdfast.alerts.receivers.hook.url",
+                        "http://" + address + ":" + webhookPort));
         host = suite.network(1).outerAddress();
         webhook = new WebhookRecorder(host, webhookPort);
         alertmanager = new Alertmanager(directory.resolve("alertmanager"), host, alertmanagerPort);
@@ -81,13 +89,21 @@ class AlertsIT {
         for (int number = 0; number < CLUSTERS; number++) {
             String cluster = "web" + number;
             List<Map<String, String>> nodes = nodePorts.stream()
-                    .map(port -> Map.of("id", cluster + "-" + port, "region", "west", "zone", "a", "address", host + ":" + port))
+                    .map(port -> Map.of(
+                            "id", cluster + "-" + port, "region", "west", "zone", "a", "address", host + ":" + port))
                     .toList();
-            control.put("/api/v1/clusters/" + cluster, JSON.writeValueAsString(Map.of(
-                    "check", Map.of("path", "/", "interval", "4s", "timeout", "3s"), "nodes", nodes)));
+            control.put(
+                    "/api/v1/clusters/" + cluster,
+                    JSON.writeValueAsString(
+                            Map.of("check", Map.of("path", "/", "interval", "4s", "timeout", "3s"), "nodes", nodes)));
         }
-        await("all nodes are healthy").atMost(TIMEOUT).pollInterval(Duration.ofSeconds(2))
-                .until(() -> control.get("/api/v1/nodes?region=west&health=HEALTHY&limit=1000").path("items").size() == CLUSTERS * SERVERS);
+        await("all nodes are healthy")
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> control.get("/api/v1/nodes?region=west&health=HEALTHY&limit=1000")
+                                .path("items")
+                                .size()
+                        == CLUSTERS * SERVERS);
     }
 
     @AfterAll
@@ -134,7 +150,9 @@ class AlertsIT {
         stopRegion();
         await("the alert fires").atMost(TIMEOUT).until(() -> !firing().isEmpty());
         startRegion();
-        await("the alert resolves").atMost(TIMEOUT).until(() -> firing().isEmpty() && Instant.now().isAfter(restartAt));
+        await("the alert resolves")
+                .atMost(TIMEOUT)
+                .until(() -> firing().isEmpty() && Instant.now().isAfter(restartAt));
         alertmanager.start();
         webhook.respondWith(200);
 
@@ -146,28 +164,38 @@ class AlertsIT {
     void everyObserverReportsStoreOutage() throws Exception {
         suite.supervisor().stopAll(List.of(List.of(DistributedSuite.STORE)));
 
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(alertmanager.notifications())
-                .map(JSON::readTree)
-                .filteredOn(body -> body.at("/commonLabels/alertname").asString().equals("HoldfastStoreUnavailable"))
-                .map(body -> body.at("/commonLabels/component").asString())
-                .containsExactlyInAnyOrder("health-1", "health-2", "health-3"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(alertmanager.notifications())
+                        .map(JSON::readTree)
+                        .filteredOn(body ->
+                                body.at("/commonLabels/alertname").asString().equals("HoldfastStoreUnavailable"))
+                        .map(body -> body.at("/commonLabels/component").asString())
+                        .containsExactlyInAnyOrder("health-1", "health-2", "health-3"));
     }
 
     /** Waits until both receivers have exactly the earlier notifications and these, and nothing else arrives. */
     private void expect(Duration quietPeriod, String... states) {
         expected.addAll(List.of(states));
-        await().atMost(TIMEOUT.plus(quietPeriod)).during(quietPeriod).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            assertThat(alertmanager.notifications())
-                    .map(JSON::readTree)
-                    .map(body -> body.at("/commonLabels/alertname").asString() + " " + body.path("status").asString())
-                    .containsExactlyElementsOf(expected.stream().map("HoldfastRegionDown "::concat).toList());
-            // A killed sender may have sent a request without recording that.
-            assertThat(webhook.requests().stream()
-                            .flatMap(request -> JSON.readTree(request.body()).path("alerts").valueStream())
-                            .distinct()
-                            .map(alert -> alert.path("state").asString().toLowerCase(Locale.ROOT)))
-                    .containsExactlyElementsOf(expected);
-        });
+        await().atMost(TIMEOUT.plus(quietPeriod))
+                .during(quietPeriod)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    assertThat(alertmanager.notifications())
+                            .map(JSON::readTree)
+                            .map(body -> body.at("/commonLabels/alertname").asString() + " "
+                                    + body.path("status").asString())
+                            .containsExactlyElementsOf(expected.stream()
+                                    .map("HoldfastRegionDown "::concat)
+                                    .toList());
+                    // A killed sender may have sent a request without recording that.
+                    assertThat(webhook.requests().stream()
+                                    .flatMap(request -> JSON.readTree(request.body())
+                                            .path("alerts")
+                                            .valueStream())
+                                    .distinct()
+                                    .map(alert -> alert.path("state").asString().toLowerCase(Locale.ROOT)))
+                            .containsExactlyElementsOf(expected);
+                });
     }
 
     private JsonNode firing() throws IOException, InterruptedException {

@@ -86,7 +86,8 @@ class HelmValuesIT {
         assertThat(SHELL.run(TEMPLATE + "--set alerts.receivers.on-call.type=slack"
                         + ",alerts.receivers.on-call.urlSecret.name=slack,alerts.receivers.on-call.urlSecret.key=url"))
                 .containsIgnoringWhitespaces("on-call: min-severity: warning type: slack url: ${RECEIVER_ON_CALL_URL}")
-                .containsIgnoringWhitespaces("- name: RECEIVER_ON_CALL_URL valueFrom: secretKeyRef: key: url name: slack");
+                .containsIgnoringWhitespaces(
+                        "- name: RECEIVER_ON_CALL_URL valueFrom: secretKeyRef: key: url name: slack");
     }
 
     @Test

@@ -65,7 +65,9 @@ class OpenApiExamplesIT {
     @ParameterizedTest
     @MethodSource("examples")
     void acceptsExample(String method, String template, JsonNode operation) throws IOException, InterruptedException {
-        String createdId = template.startsWith("/api/v1/alerts/") ? raiseAlert() : setUp(operation.at("/requestBody/description").asString(""));
+        String createdId = template.startsWith("/api/v1/alerts/")
+                ? raiseAlert()
+                : setUp(operation.at("/requestBody/description").asString(""));
         String path = template;
         for (JsonNode parameter : operation.path("parameters")) {
             String placeholder = "{" + parameter.path("name").asString("") + "}";
@@ -87,7 +89,12 @@ class OpenApiExamplesIT {
         String rule = "/api/v1/alert-rules/DISK_SPACE_LOW";
         quickstart.control().put(rule, "{\"threshold\": 1, \"pendingPeriod\": \"0s\"}");
         JsonNode alert = await().atMost(Duration.ofMinutes(1))
-                .until(() -> quickstart.control().get("/api/v1/alerts?rule=DISK_SPACE_LOW").at("/items/0"), JsonNode::isObject);
+                .until(
+                        () -> quickstart
+                                .control()
+                                .get("/api/v1/alerts?rule=DISK_SPACE_LOW")
+                                .at("/items/0"),
+                        JsonNode::isObject);
         quickstart.control().put(rule, "{}");
         assertThat(alert.path("summary").asString()).matches("The disk of node db-\\d is \\d+% full.");
         return alert.path("id").asString();

@@ -206,7 +206,8 @@ final class SimulatedNode {
                                 List.of(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                confirmed(isPrimary), Optional.empty())),
+                                confirmed(isPrimary),
+                                Optional.empty())),
                 new AgentReport.MaintenanceState(
                         Optional.ofNullable(clonedBy),
                         postgres == Postgres.RUNNING ? Optional.ofNullable(lastRestartId) : Optional.empty(),

@@ -1,5 +1,7 @@
 package dev.holdfast.testing;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -10,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import static org.awaitility.Awaitility.await;
+
 /** A real Alertmanager that does not group alerts, so each alert that it notifies of is one recorded request. */
 public final class Alertmanager implements AutoCloseable {
 
@@ -32,7 +34,9 @@ public final class Alertmanager implements AutoCloseable {
     /** Returns the program from the {@code PATH}. Skips the test if it is missing, or fails it if {@code CI} is set. */
     public static Path program() {
         return BackupTools.require(
-                Stream.of("prometheus-alertmanager", "alertmanager").flatMap(BackupTools::onPath).findFirst(),
+                Stream.of("prometheus-alertmanager", "alertmanager")
+                        .flatMap(BackupTools::onPath)
+                        .findFirst(),
                 "Alertmanager; run apt-get install prometheus-alertmanager");
     }
 
@@ -46,9 +50,13 @@ public final class Alertmanager implements AutoCloseable {
                         "--web.listen-address=" + address)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("alertmanager.log").toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("alertmanager.log").toFile()))
                 .start());
-        await("Alertmanager is ready").atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> !get("/-/ready").isEmpty());
+        await("Alertmanager is ready")
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> !get("/-/ready").isEmpty());
     }
 
     public void stop() {
@@ -70,7 +78,9 @@ public final class Alertmanager implements AutoCloseable {
 
     /** Returns the bodies of the notifications that Alertmanager has sent, oldest first. */
     public List<String> notifications() {
-        return notifications.requests().stream().map(WebhookRecorder.Request::body).toList();
+        return notifications.requests().stream()
+                .map(WebhookRecorder.Request::body)
+                .toList();
     }
 
     @Override

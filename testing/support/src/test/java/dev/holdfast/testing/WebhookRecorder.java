@@ -1,5 +1,7 @@
 package dev.holdfast.testing;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -7,7 +9,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import static java.util.Objects.requireNonNullElse;
+
 /** An HTTP server that records the requests that it accepts. Thread-safe. */
 public final class WebhookRecorder implements AutoCloseable {
 
@@ -25,7 +27,9 @@ public final class WebhookRecorder implements AutoCloseable {
                 int responseStatus = status;
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
                 if (responseStatus == 200) {
-                    requests.add(new Request(body, requireNonNullElse(exchange.getRequestHeaders().getFirst("X-Holdfast-Signature"), "")));
+                    requests.add(new Request(
+                            body,
+                            requireNonNullElse(exchange.getRequestHeaders().getFirst("X-Holdfast-Signature"), "")));
                 }
                 exchange.sendResponseHeaders(responseStatus, -1);
             }
@@ -38,7 +42,8 @@ public final class WebhookRecorder implements AutoCloseable {
     }
 
     public URI url() {
-        return URI.create("http://" + server.getAddress().getHostString() + ":" + server.getAddress().getPort() + "/");
+        return URI.create("http://" + server.getAddress().getHostString() + ":"
+                + server.getAddress().getPort() + "/");
     }
 
     public void respondWith(int newStatus) {

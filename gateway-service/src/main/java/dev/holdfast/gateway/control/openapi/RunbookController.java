@@ -11,6 +11,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
+
 /** Serves the packaged {@code docs/runbooks}, to which alerts link, as plain text that every browser displays. */
 @RestController
 @Hidden
@@ -22,6 +23,8 @@ public final class RunbookController {
         if (!page.exists()) {
             throw new ProblemException(ProblemCode.NOT_FOUND, "There is no runbook named " + name + ".");
         }
-        return ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8)).body(page);
+        return ResponseEntity.ok()
+                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+                .body(page);
     }
 }

@@ -38,6 +38,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+
 /** Reads and tunes the built-in alert rules. */
 @RestController
 @RequestMapping(path = "/api/v1/alert-rules", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -73,10 +74,18 @@ class AlertRulesController {
     }
 
     @GetMapping
-    @Operation(operationId = "listAlertRules", summary = "List alert rules", description = "Returns all rules on one page.")
+    @Operation(
+            operationId = "listAlertRules",
+            summary = "List alert rules",
+            description = "Returns all rules on one page.")
     Page<AlertRuleView> list() {
         AlertState state = store.read(AlertResources::read);
-        return new Page<>(Arrays.stream(AlertType.values()).map(state::rule).map(this::toView).toList(), Optional.empty());
+        return new Page<>(
+                Arrays.stream(AlertType.values())
+                        .map(state::rule)
+                        .map(this::toView)
+                        .toList(),
+                Optional.empty());
     }
 
     @GetMapping("/{id}")
@@ -85,14 +94,25 @@ class AlertRulesController {
         return toResponse(store.read(view -> read(view, id)));
     }
 
-    @PutMapping(path = "/{id}", consumes = {MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE, "application/x-yaml", "text/yaml"})
+    @PutMapping(
+            path = "/{id}",
+            consumes = {
+                MediaType.APPLICATION_JSON_VALUE,
+                MediaType.APPLICATION_YAML_VALUE,
+                "application/x-yaml",
+                "text/yaml"
+            })
     @Operation(operationId = "putAlertRule", summary = "Change an alert rule", description = """
             An absent field has its default, so `{}` resets the rule. A new severity applies to new alerts.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(mediaType = MediaType.APPLICATION_JSON_VALUE, schema = @Schema(implementation = AlertRuleDeclaration.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON_VALUE,
+                            schema = @Schema(implementation = AlertRuleDeclaration.class)))
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = AlertRuleView.class)))
-    ResponseEntity<?> put(@PathVariable AlertType id, @Valid @RequestBody AlertRuleDeclaration body, WriteRequest request) {
+    ResponseEntity<?> put(
+            @PathVariable AlertType id, @Valid @RequestBody AlertRuleDeclaration body, WriteRequest request) {
         body.threshold().ifPresent(threshold -> validateThreshold(id, threshold));
         String caller = Caller.current().name();
         return writes.execute(request, Optional.of(body), change -> {
@@ -108,23 +128,28 @@ class AlertRulesController {
             if (rule.equals(existing)) {
                 return toResponse(existing);
             }
-            change.record(JournalEntry.of(AlertEvent.ALERT_RULE_CHANGED, caller, caller + " changed alert rule " + id + ".")
-                    .with(Map.of(
-                            "rule", id.name(),
-                            "enabled", rule.enabled(),
-                            "severity", rule.severity().name(),
-                            "pendingSeconds", rule.pendingPeriod().toSeconds(),
-                            "threshold", rule.threshold())));
+            change.record(
+                    JournalEntry.of(AlertEvent.ALERT_RULE_CHANGED, caller, caller + " changed alert rule " + id + ".")
+                            .with(Map.of(
+                                    "rule", id.name(),
+                                    "enabled", rule.enabled(),
+                                    "severity", rule.severity().name(),
+                                    "pendingSeconds", rule.pendingPeriod().toSeconds(),
+                                    "threshold", rule.threshold())));
             return toResponse(change.put(AlertResources.RULE, rule));
         });
     }
 
     private static void validateThreshold(AlertType rule, long threshold) {
         if (rule.unit() == AlertType.Unit.NONE) {
-            throw ProblemException.ofField(ProblemCode.INVALID_VALUE, "threshold", "must be absent, because " + rule + " has no threshold");
+            throw ProblemException.ofField(
+                    ProblemCode.INVALID_VALUE, "threshold", "must be absent, because " + rule + " has no threshold");
         }
         if (rule.unit() == AlertType.Unit.PERCENT && threshold > 100) {
-            throw ProblemException.ofField(ProblemCode.INVALID_VALUE, "threshold", "must be a percentage from 1 to 100 (got " + threshold + ")");
+            throw ProblemException.ofField(
+                    ProblemCode.INVALID_VALUE,
+                    "threshold",
+                    "must be a percentage from 1 to 100 (got " + threshold + ")");
         }
     }
 

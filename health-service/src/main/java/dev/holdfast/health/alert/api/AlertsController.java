@@ -44,6 +44,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+
 /** Lists and acknowledges alerts. */
 @RestController
 @RequestMapping(path = "/api/v1/alerts", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -56,7 +57,8 @@ class AlertsController {
 
     /** @param comment shown to other operators */
     record AcknowledgeRequest(
-            Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String> comment) {}
+            Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+                    comment) {}
 
     private final ClusterStateStore store;
     private final WriteExecutor writes;
@@ -72,15 +74,18 @@ class AlertsController {
     @Operation(operationId = "listAlerts", summary = "List alerts", description = """
             Lists the firing alerts, or those that resolved in the last 30 days, newest first.""")
     Page<AlertView> list(
-            @Parameter(description = "Selects firing or resolved alerts.") @RequestParam(defaultValue = "FIRING") AlertView.State state,
+            @Parameter(description = "Selects firing or resolved alerts.") @RequestParam(defaultValue = "FIRING")
+                    AlertView.State state,
             @Parameter(description = "Filters by severity.") @RequestParam Optional<Severity> severity,
             @Parameter(description = "Filters by rule.") @RequestParam Optional<AlertType> rule,
             @RequestParam Optional<ClusterId> cluster,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<@Min(0) Long> after) {
-        Predicate<Alert> filter = alert -> severity.map(alert.severity()::equals).orElse(true)
-                && rule.map(alert.rule()::equals).orElse(true)
-                && cluster.map(id -> id.value().equals(alert.labels().get(Signal.CLUSTER))).orElse(true);
+        Predicate<Alert> filter =
+                alert -> severity.map(alert.severity()::equals).orElse(true)
+                        && rule.map(alert.rule()::equals).orElse(true)
+                        && cluster.map(id -> id.value().equals(alert.labels().get(Signal.CLUSTER)))
+                                .orElse(true);
         long before = after.orElse(Long.MAX_VALUE);
         return store.read(view -> {
             AlertState current = AlertResources.read(view);
@@ -91,8 +96,15 @@ class AlertsController {
             List<Alert> found = alerts.filter(filter).limit(limit + 1L).toList();
             Optional<String> next = found.size() <= limit
                     ? Optional.empty()
-                    : Optional.of(found.get(limit - 1)).map(last -> Long.toString(firing ? last.id() : last.version().value()));
-            return new Page<>(found.stream().limit(limit).map(alert -> toView(alert, current)).toList(), next);
+                    : Optional.of(found.get(limit - 1))
+                            .map(last -> Long.toString(
+                                    firing ? last.id() : last.version().value()));
+            return new Page<>(
+                    found.stream()
+                            .limit(limit)
+                            .map(alert -> toView(alert, current))
+                            .toList(),
+                    next);
         });
     }
 
@@ -117,10 +129,15 @@ class AlertsController {
             Alert alert = require(change, id);
             request.preconditions().require("alert " + id, Optional.of(alert.version()));
             alert.resolvedAt().ifPresent(at -> {
-                throw new ProblemException(RESOLVED, "Alert " + id + " resolved at " + at + ", and needs no acknowledgement.");
+                throw new ProblemException(
+                        RESOLVED, "Alert " + id + " resolved at " + at + ", and needs no acknowledgement.");
             });
             String message = "%s acknowledged alert %d (%s)%s"
-                    .formatted(caller, id, alert.rule(), comment.map(text -> ": " + text).orElse("."));
+                    .formatted(
+                            caller,
+                            id,
+                            alert.rule(),
+                            comment.map(text -> ": " + text).orElse("."));
             change.record(AlertResources.event(AlertEvent.ALERT_ACKNOWLEDGED, caller, alert, message));
             Alert stored = change.put(
                     AlertResources.FIRING,
@@ -148,7 +165,8 @@ class AlertsController {
         return Stream.iterate(
                         AlertResources.resolvedBefore(view, revision, SCAN_BATCH),
                         batch -> !batch.isEmpty(),
-                        batch -> AlertResources.resolvedBefore(view, batch.getLast().version().value(), SCAN_BATCH))
+                        batch -> AlertResources.resolvedBefore(
+                                view, batch.getLast().version().value(), SCAN_BATCH))
                 .flatMap(List::stream);
     }
 }

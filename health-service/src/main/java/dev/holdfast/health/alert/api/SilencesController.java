@@ -1,5 +1,7 @@
 package dev.holdfast.health.alert.api;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.api.Page;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.api.problem.ProblemCode;
@@ -49,7 +51,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
-import static java.util.Objects.requireNonNullElse;
+
 /** Creates, lists and ends silences. */
 @RestController
 @RequestMapping("/api/v1/silences")
@@ -58,13 +60,21 @@ class SilencesController {
 
     private static final String JSON = MediaType.APPLICATION_JSON_VALUE;
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "silence-not-found", "No such silence");
-    private static final ProblemType TOO_MANY = ProblemType.of(409, "too-many-silences", "Too many silences are active");
+    private static final ProblemType TOO_MANY =
+            ProblemType.of(409, "too-many-silences", "Too many silences are active");
 
     /** A request for a silence that starts now. It needs a rule or at least one label. */
     record SilenceRequest(
             Optional<AlertType> rule,
-            Map<String, @NotNull @Pattern(regexp = DnsLabel.PATTERN, message = "must be an ID, such as \"shop-1\"") String> labels,
-            @NotNull(message = "is required, such as \"2h\"") @DurationMin(seconds = 1) @DurationMax(days = 365) Duration duration,
+            Map<
+                            String,
+                            @NotNull @Pattern(regexp = DnsLabel.PATTERN, message = "must be an ID, such as \"shop-1\"")
+                            String>
+                    labels,
+
+            @NotNull(message = "is required, such as \"2h\"") @DurationMin(seconds = 1) @DurationMax(days = 365)
+            Duration duration,
+
             @NotBlank(message = "is required and is shown to other operators")
             @Size(max = 500)
             @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE)
@@ -84,7 +94,10 @@ class SilencesController {
     }
 
     @GetMapping(produces = JSON)
-    @Operation(operationId = "listSilences", summary = "List silences", description = "Returns all active silences on one page, oldest first.")
+    @Operation(
+            operationId = "listSilences",
+            summary = "List silences",
+            description = "Returns all active silences on one page, oldest first.")
     Page<Silence> list() {
         return new Page<>(store.read(SilencesController::active), Optional.empty());
     }
@@ -98,43 +111,65 @@ class SilencesController {
     @PostMapping(produces = JSON)
     @Operation(operationId = "createSilence", summary = "Silence alerts", description = """
             Matching alerts still fire and are listed, but are not delivered until the silence ends.""")
-    @ApiResponse(responseCode = "201", description = "The new silence",
+    @ApiResponse(
+            responseCode = "201",
+            description = "The new silence",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = Silence.class)))
     ResponseEntity<?> create(@Valid @RequestBody SilenceRequest body, WriteRequest request) {
         if (!Signal.LABELS.containsAll(body.labels().keySet())) {
-            throw ProblemException.ofField(ProblemCode.INVALID_VALUE, "labels", "must have only the keys " + new TreeSet<>(Signal.LABELS));
+            throw ProblemException.ofField(
+                    ProblemCode.INVALID_VALUE, "labels", "must have only the keys " + new TreeSet<>(Signal.LABELS));
         }
         if (body.rule().isEmpty() && body.labels().isEmpty()) {
-            throw ProblemException.ofField(ProblemCode.INVALID_VALUE, "labels", "must not be empty without a rule, which would silence every alert");
+            throw ProblemException.ofField(
+                    ProblemCode.INVALID_VALUE,
+                    "labels",
+                    "must not be empty without a rule, which would silence every alert");
         }
         String caller = Caller.current().name();
         return writes.execute(request, Optional.of(body), change -> {
             if (active(change).size() >= Page.MAX_LIMIT) {
-                throw new ProblemException(TOO_MANY, "At most " + Page.MAX_LIMIT + " silences can be active. Replace some with a broader one.");
+                throw new ProblemException(
+                        TOO_MANY,
+                        "At most " + Page.MAX_LIMIT + " silences can be active. Replace some with a broader one.");
             }
             Instant now = change.now();
-            Silence silence = new Silence(change.revision().next().value(), body.rule(), body.labels(), body.reason(), caller,
-                    now, now.plus(body.duration()), Revision.NONE);
-            String message = "%s silenced %s%s until %s: %s".formatted(
+            Silence silence = new Silence(
+                    change.revision().next().value(),
+                    body.rule(),
+                    body.labels(),
+                    body.reason(),
                     caller,
-                    body.rule().map(AlertType::name).orElse("all alerts"),
-                    body.labels().isEmpty() ? "" : " with " + new TreeMap<>(body.labels()),
-                    silence.endsAt().truncatedTo(ChronoUnit.SECONDS),
-                    body.reason());
-            change.record(JournalEntry.of(AlertEvent.SILENCE_CREATED, caller, message).with(Map.of("silence", silence.id())));
+                    now,
+                    now.plus(body.duration()),
+                    Revision.NONE);
+            String message = "%s silenced %s%s until %s: %s"
+                    .formatted(
+                            caller,
+                            body.rule().map(AlertType::name).orElse("all alerts"),
+                            body.labels().isEmpty() ? "" : " with " + new TreeMap<>(body.labels()),
+                            silence.endsAt().truncatedTo(ChronoUnit.SECONDS),
+                            body.reason());
+            change.record(
+                    JournalEntry.of(AlertEvent.SILENCE_CREATED, caller, message).with(Map.of("silence", silence.id())));
             return ResponseEntity.created(URI.create("/api/v1/silences/" + silence.id()))
                     .body(change.put(AlertResources.SILENCE, silence));
         });
     }
 
     @DeleteMapping("/{id}")
-    @Operation(operationId = "deleteSilence", summary = "End a silence", description = "The alerts that it withheld are delivered if they still fire.")
+    @Operation(
+            operationId = "deleteSilence",
+            summary = "End a silence",
+            description = "The alerts that it withheld are delivered if they still fire.")
     @ApiResponse(responseCode = "204", description = "Ended", content = @Content)
     ResponseEntity<?> delete(@PathVariable @Min(1) long id, WriteRequest request) {
         String caller = Caller.current().name();
         return writes.execute(request, Optional.empty(), change -> {
-            request.preconditions().require("silence " + id, Optional.of(require(change, id).version()));
-            change.record(JournalEntry.of(AlertEvent.SILENCE_ENDED, caller, caller + " ended silence " + id + ".").with(Map.of("silence", id)));
+            request.preconditions()
+                    .require("silence " + id, Optional.of(require(change, id).version()));
+            change.record(JournalEntry.of(AlertEvent.SILENCE_ENDED, caller, caller + " ended silence " + id + ".")
+                    .with(Map.of("silence", id)));
             change.delete(AlertResources.SILENCE, id);
             return ResponseEntity.noContent().build();
         });
@@ -142,13 +177,16 @@ class SilencesController {
 
     private static List<Silence> active(StateView view) {
         Instant now = view.now();
-        return view.resources(AlertResources.SILENCE).stream().filter(silence -> silence.isActive(now)).toList();
+        return view.resources(AlertResources.SILENCE).stream()
+                .filter(silence -> silence.isActive(now))
+                .toList();
     }
 
     private static Silence require(StateView view, long id) {
         return view.resource(AlertResources.SILENCE, id)
                 .filter(silence -> silence.isActive(view.now()))
                 .orElseThrow(() -> new ProblemException(
-                        NOT_FOUND, "Silence " + id + " does not exist or has ended; GET /api/v1/silences lists the active ones."));
+                        NOT_FOUND,
+                        "Silence " + id + " does not exist or has ended; GET /api/v1/silences lists the active ones."));
     }
 }

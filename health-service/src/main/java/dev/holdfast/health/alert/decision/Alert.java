@@ -7,6 +7,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * One occurrence of a condition. If the condition returns after the alert has resolved, a new alert fires.
  *

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 /** Fires an alert when its condition has held for the rule's pending period, and resolves it when the condition ends. */
 public final class AlertDecider {
 
@@ -54,22 +55,38 @@ public final class AlertDecider {
             if (!breached.containsKey(alert.key())) {
                 findResolution(alert.key(), state, conditions, before, timers)
                         .ifPresent(reason -> resolve.add(new AlertDecision.Resolution(alert, reason)));
-            } else if (alert.releasedAt().isEmpty() && state.silencesOf(alert.key()).isEmpty()) {
+            } else if (alert.releasedAt().isEmpty()
+                    && state.silencesOf(alert.key()).isEmpty()) {
                 release.add(alert);
             }
         }
-        List<Silence> ended = state.silences().stream().filter(silence -> !silence.isActive(now)).toList();
+        List<Silence> ended = state.silences().stream()
+                .filter(silence -> !silence.isActive(now))
+                .toList();
         return new AlertDecision(fire, resolve, release, ended, timers);
     }
 
     /** Returns an alert that is not stored yet. */
     public static Alert newAlert(Signal signal, AlertRule rule, Instant since) {
-        return new Alert(0, rule.id(), rule.severity(), signal.labels(), signal.summary(), since,
-                Optional.empty(), Optional.empty(), Optional.empty(), Revision.NONE);
+        return new Alert(
+                0,
+                rule.id(),
+                rule.severity(),
+                signal.labels(),
+                signal.summary(),
+                since,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Revision.NONE);
     }
 
     private static Optional<String> findResolution(
-            AlertKey key, AlertState state, Conditions conditions, AlertDecision.Timers before, AlertDecision.Timers after) {
+            AlertKey key,
+            AlertState state,
+            Conditions conditions,
+            AlertDecision.Timers before,
+            AlertDecision.Timers after) {
         Instant now = state.now();
         if (!state.rule(key.rule()).enabled()) {
             return Optional.of("the rule was disabled");
@@ -88,7 +105,8 @@ public final class AlertDecider {
     }
 
     /** Starts again if the store's clock was set back. */
-    private static Instant continueTimer(AlertKey key, Map<AlertKey, Instant> before, Map<AlertKey, Instant> after, Instant now) {
+    private static Instant continueTimer(
+            AlertKey key, Map<AlertKey, Instant> before, Map<AlertKey, Instant> after, Instant now) {
         Instant since = before.getOrDefault(key, now);
         since = since.isAfter(now) ? now : since;
         after.put(key, since);

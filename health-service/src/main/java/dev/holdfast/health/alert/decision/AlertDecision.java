@@ -3,6 +3,7 @@ package dev.holdfast.health.alert.decision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+
 /**
  * The result of one evaluation.
  *
@@ -24,7 +25,9 @@ public record AlertDecision(
      * @param missingSince the firing alerts whose signal is no longer reported
      */
     public record Timers(
-            Map<AlertKey, Instant> breachedSince, Map<AlertKey, Instant> clearSince, Map<AlertKey, Instant> missingSince) {
+            Map<AlertKey, Instant> breachedSince,
+            Map<AlertKey, Instant> clearSince,
+            Map<AlertKey, Instant> missingSince) {
 
         public static final Timers NONE = new Timers(Map.of(), Map.of(), Map.of());
     }

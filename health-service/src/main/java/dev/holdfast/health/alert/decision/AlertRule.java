@@ -6,6 +6,7 @@ import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+
 /**
  * The effective settings of a built-in rule. Only a rule that an operator has changed is stored.
  *
@@ -20,7 +21,12 @@ public record AlertRule(
 
     public static AlertRule defaultOf(AlertType type) {
         return new AlertRule(
-                type, true, type.defaultSeverity(), type.defaultPendingPeriod(), type.defaultThreshold(), Revision.NONE);
+                type,
+                true,
+                type.defaultSeverity(),
+                type.defaultPendingPeriod(),
+                type.defaultThreshold(),
+                Revision.NONE);
     }
 
     boolean isBreachedBy(Signal signal) {

@@ -3,6 +3,7 @@ package dev.holdfast.health.alert.decision;
 import dev.holdfast.model.alert.AlertType;
 import java.time.Instant;
 import java.util.List;
+
 /**
  * The stored inputs of alerting at one time.
  *

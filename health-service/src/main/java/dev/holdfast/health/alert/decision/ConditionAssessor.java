@@ -6,8 +6,8 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Derives signals from the cluster state, combines them with the reported ones, and relates effects to their causes. */
 public final class ConditionAssessor {
 
@@ -52,7 +53,10 @@ public final class ConditionAssessor {
     private ConditionAssessor(ClusterState cluster, AlertState alerts) {
         this.cluster = cluster;
         this.alerts = alerts;
-        cluster.clusters().values().forEach(snapshot -> snapshot.nodes().forEach(node -> nodes.put(node.id().value(), node)));
+        cluster.clusters()
+                .values()
+                .forEach(snapshot ->
+                        snapshot.nodes().forEach(node -> nodes.put(node.id().value(), node)));
     }
 
     /**
@@ -108,29 +112,39 @@ public final class ConditionAssessor {
         ClusterId id = snapshot.cluster().id();
         Map<String, String> labels = Signal.labelsOf(id);
         List<Node> monitored = monitoredNodes(snapshot);
-        List<Node> down = monitored.stream().filter(node -> isDown(snapshot, node)).toList();
+        List<Node> down =
+                monitored.stream().filter(node -> isDown(snapshot, node)).toList();
         AlertKey clusterDown = new AlertKey(AlertType.CLUSTER_DOWN, labels);
         AlertKey blocked = new AlertKey(AlertType.FAILOVER_BLOCKED, labels);
-        Set<AlertKey> regions = down.stream().map(node -> regionDown(node.region())).collect(Collectors.toSet());
+        Set<AlertKey> regions =
+                down.stream().map(node -> regionDown(node.region())).collect(Collectors.toSet());
 
         snapshot.primary()
                 .flatMap(primary -> primary.record().blocked())
-                .ifPresent(rejection -> add(blocked, "Failover of cluster %s is blocked: %s.".formatted(id, rejection.reason()), Set.of()));
-        causes.put(new AlertKey(AlertType.FAILOVER_NOT_READY, labels), union(regions, Set.of(blocked, clusterDown, NO_QUORUM)));
+                .ifPresent(rejection -> add(
+                        blocked, "Failover of cluster %s is blocked: %s.".formatted(id, rejection.reason()), Set.of()));
+        causes.put(
+                new AlertKey(AlertType.FAILOVER_NOT_READY, labels),
+                union(regions, Set.of(blocked, clusterDown, NO_QUORUM)));
         if (down.isEmpty()) {
             return;
         }
         if (snapshot.unavailable()) {
             // A cluster that spans regions is meant to survive the loss of one, so its outage is a separate incident.
-            boolean singleRegion = monitored.stream().map(Node::region).distinct().count() == 1;
-            add(clusterDown,
-                    "Cluster %s cannot serve requests; %d of its %d nodes are down.".formatted(id, down.size(), monitored.size()),
+            boolean singleRegion =
+                    monitored.stream().map(Node::region).distinct().count() == 1;
+            add(
+                    clusterDown,
+                    "Cluster %s cannot serve requests; %d of its %d nodes are down."
+                            .formatted(id, down.size(), monitored.size()),
                     singleRegion ? regions : Set.of());
         }
-        findLostRedundancy(snapshot, monitored).ifPresent(summary -> add(
-                new AlertKey(AlertType.REDUNDANCY_LOST, labels), summary, union(regions, Set.of(clusterDown))));
+        findLostRedundancy(snapshot, monitored)
+                .ifPresent(summary -> add(
+                        new AlertKey(AlertType.REDUNDANCY_LOST, labels), summary, union(regions, Set.of(clusterDown))));
         for (Node node : down) {
-            add(new AlertKey(AlertType.NODE_DOWN, Signal.labelsOf(node)),
+            add(
+                    new AlertKey(AlertType.NODE_DOWN, Signal.labelsOf(node)),
                     "Node %s of cluster %s is down.".formatted(node.id(), id),
                     Set.of(regionDown(node.region()), clusterDown));
         }
@@ -138,9 +152,11 @@ public final class ConditionAssessor {
 
     private static Optional<String> findLostRedundancy(ClusterSnapshot snapshot, List<Node> monitored) {
         ClusterId id = snapshot.cluster().id();
-        List<Node> healthy = monitored.stream().filter(node -> !isDown(snapshot, node)).toList();
+        List<Node> healthy =
+                monitored.stream().filter(node -> !isDown(snapshot, node)).toList();
         if (healthy.size() == 1) {
-            return Optional.of("Node %s is the last healthy node of cluster %s.".formatted(healthy.getFirst().id(), id));
+            return Optional.of("Node %s is the last healthy node of cluster %s."
+                    .formatted(healthy.getFirst().id(), id));
         }
         boolean lacksSpare = snapshot.cluster().settings().redundancy() == Redundancy.N_PLUS_ONE
                 && healthy.stream().noneMatch(snapshot::isInactiveSpare);
@@ -154,7 +170,9 @@ public final class ConditionAssessor {
             }
         }
         List<Observer> live = observers.stream().filter(Observer::live).toList();
-        int expected = Math.max(live.size(), live.stream().mapToInt(Observer::declaredObservers).max().orElse(1));
+        int expected = Math.max(
+                live.size(),
+                live.stream().mapToInt(Observer::declaredObservers).max().orElse(1));
         long voters = live.stream().filter(Observer::canVote).count();
         String count = "%d of %d observers can vote".formatted(voters, expected);
         if (voters <= expected / 2) {
@@ -169,14 +187,18 @@ public final class ConditionAssessor {
     private void addReported(Signal signal) {
         if (exists(signal.labels())) {
             Node node = nodes.get(signal.labels().get(Signal.NODE));
-            signals.add(node == null ? signal : new Signal(signal.rule(), Signal.labelsOf(node), signal.value(), signal.summary()));
+            signals.add(
+                    node == null
+                            ? signal
+                            : new Signal(signal.rule(), Signal.labelsOf(node), signal.value(), signal.summary()));
         }
     }
 
     private boolean exists(Map<String, String> labels) {
         String node = labels.get(Signal.NODE);
         String id = labels.get(Signal.CLUSTER);
-        return (node == null || nodes.containsKey(node)) && (id == null || cluster.clusters().containsKey(new ClusterId(id)));
+        return (node == null || nodes.containsKey(node))
+                && (id == null || cluster.clusters().containsKey(new ClusterId(id)));
     }
 
     private void add(AlertKey key, String summary, Set<AlertKey> possibleCauses) {
@@ -188,8 +210,11 @@ public final class ConditionAssessor {
     private static List<Node> monitoredNodes(ClusterSnapshot snapshot) {
         return snapshot.nodes().stream()
                 .filter(node -> node.adminState() == AdminState.ENABLED)
-                .filter(node -> node.releaseNumber().isEmpty() || node.synchronizedIn().isPresent())
-                .filter(node -> snapshot.healthOf(node.id()).flatMap(NodeHealth::decided).isPresent())
+                .filter(node ->
+                        node.releaseNumber().isEmpty() || node.synchronizedIn().isPresent())
+                .filter(node -> snapshot.healthOf(node.id())
+                        .flatMap(NodeHealth::decided)
+                        .isPresent())
                 .toList();
     }
 

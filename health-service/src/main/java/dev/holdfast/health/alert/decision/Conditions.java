@@ -4,6 +4,7 @@ import dev.holdfast.model.alert.Signal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 /**
  * The signals of all rules at one time.
  *
@@ -11,4 +12,5 @@ import java.util.Set;
  * @param undecidable the firing alerts that have no signal although their resource exists
  * @param reporterIsLive whether failover-service, which reports most signals, has a current report
  */
-public record Conditions(List<Signal> signals, Map<AlertKey, Set<AlertKey>> causes, Set<AlertKey> undecidable, boolean reporterIsLive) {}
+public record Conditions(
+        List<Signal> signals, Map<AlertKey, Set<AlertKey>> causes, Set<AlertKey> undecidable, boolean reporterIsLive) {}

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+
 /**
  * Delivers the stored alerts to each receiver, in order and at least once. A receiver's cursor in the store advances
  * only after a delivery, so another replica resumes where a killed one stopped. A failed delivery is retried for as
@@ -76,7 +77,8 @@ public final class AlertDelivery implements Reconciler<String> {
         AlertSettings.Receiver receiver = receivers.get(name);
         AlertSender sender = senders.computeIfAbsent(name, receivers::newSender);
         List<Change> batch = backlog.changes().stream().limit(MAX_BATCH).toList();
-        List<Alert> changes = batch.stream().map(Change::alert).filter(receiver::accepts).toList();
+        List<Alert> changes =
+                batch.stream().map(Change::alert).filter(receiver::accepts).toList();
         List<Alert> firing = backlog.state().firing().stream()
                 .filter(alert -> alert.releasedAt().isPresent() && receiver.accepts(alert))
                 .toList();
@@ -125,14 +127,15 @@ public final class AlertDelivery implements Reconciler<String> {
             AlertState state = AlertResources.read(view);
             List<Change> changes = new ArrayList<>();
             List<Alert> resolved = AlertResources.resolvedAfter(view, start.value(), Integer.MAX_VALUE);
-            Stream.concat(state.firing().stream(), resolved.stream()).forEach(alert -> alert.releasedAt().ifPresent(released -> {
-                if (released.isAfter(start)) {
-                    changes.add(new Change(released, alert.withResolvedAt(Optional.empty())));
-                }
-                if (alert.resolvedAt().isPresent()) {
-                    changes.add(new Change(alert.version(), alert));
-                }
-            }));
+            Stream.concat(state.firing().stream(), resolved.stream())
+                    .forEach(alert -> alert.releasedAt().ifPresent(released -> {
+                        if (released.isAfter(start)) {
+                            changes.add(new Change(released, alert.withResolvedAt(Optional.empty())));
+                        }
+                        if (alert.resolvedAt().isPresent()) {
+                            changes.add(new Change(alert.version(), alert));
+                        }
+                    }));
             changes.sort(Comparator.comparing(Change::revision));
             return new Backlog(view.revision(), state, changes);
         });

@@ -4,6 +4,7 @@ import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.health.alert.decision.Silence;
 import java.io.IOException;
 import java.util.List;
+
 /** Speaks the protocol of one receiver. Not thread-safe. */
 interface AlertSender {
 

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+
 /** Sends alerts and silences to Alertmanager's API v2. Alertmanager keeps alerts only in memory, so they are resent. */
 final class AlertmanagerSender implements AlertSender {
 
@@ -69,7 +70,9 @@ final class AlertmanagerSender implements AlertSender {
                 fired.add(alert.id());
                 body.put(alert.id(), toJson(alert, now.plus(timeoutOf(alert))));
             } else {
-                pending.put(alert.id(), new Resolution(alert, fired.contains(alert.id()) ? now.plus(LATE_ALERT_DURATION) : now));
+                pending.put(
+                        alert.id(),
+                        new Resolution(alert, fired.contains(alert.id()) ? now.plus(LATE_ALERT_DURATION) : now));
             }
         }
         firing.forEach(alert -> body.put(alert.id(), toJson(alert, now.plus(timeoutOf(alert)))));
@@ -77,7 +80,9 @@ final class AlertmanagerSender implements AlertSender {
         if (!body.isEmpty()) {
             http.post(URI.create(api + "alerts"), Optional.empty(), List.copyOf(body.values()));
         }
-        pending.values().removeIf(resolution -> resolution.notBefore().plus(RESEND_RESOLUTIONS_FOR).isBefore(now));
+        pending.values()
+                .removeIf(resolution ->
+                        resolution.notBefore().plus(RESEND_RESOLUTIONS_FOR).isBefore(now));
         resolutions = pending;
         return !body.isEmpty();
     }
@@ -97,8 +102,8 @@ final class AlertmanagerSender implements AlertSender {
         labels.put("severity", alert.severity().name().toLowerCase(Locale.ROOT));
         // Without this label, an alert that resolved while it was silenced would not notify when it fires again.
         labels.put("incident", Long.toString(alert.id()));
-        Map<String, String> annotations = new TreeMap<>(
-                Map.of("summary", alert.summary(), "runbook_url", settings.runbookUrl(alert.rule())));
+        Map<String, String> annotations =
+                new TreeMap<>(Map.of("summary", alert.summary(), "runbook_url", settings.runbookUrl(alert.rule())));
         alert.acknowledgement().ifPresent(acknowledgement -> annotations.put("acknowledged_by", acknowledgement.by()));
         return Map.of(
                 "labels", labels,
@@ -119,7 +124,8 @@ final class AlertmanagerSender implements AlertSender {
                 "Silence %d by %s: %s".formatted(silence.id(), silence.createdBy(), silence.reason()), silence));
         Set<String> wanted = Set.copyOf(missing.keySet());
         for (JsonNode copy : http.get(URI.create(api + "silences?filter=installation%3D" + settings.installation()))) {
-            if (copy.path("createdBy").asString("").equals(author) && !copy.at("/status/state").asString("").equals("expired")) {
+            if (copy.path("createdBy").asString("").equals(author)
+                    && !copy.at("/status/state").asString("").equals("expired")) {
                 String comment = copy.path("comment").asString("");
                 missing.remove(comment);
                 if (!wanted.contains(comment)) {
@@ -132,14 +138,18 @@ final class AlertmanagerSender implements AlertSender {
             Silence silence = entry.getValue();
             if (silence.isActive(now.plus(BACKDATING))) {
                 List<Map<String, Object>> matchers = labels(silence.rule(), silence.labels()).entrySet().stream()
-                        .map(label -> Map.<String, Object>of("name", label.getKey(), "value", label.getValue(), "isRegex", false))
+                        .map(label -> Map.<String, Object>of(
+                                "name", label.getKey(), "value", label.getValue(), "isRegex", false))
                         .toList();
-                http.post(URI.create(api + "silences"), Optional.empty(), Map.of(
-                        "matchers", matchers,
-                        "startsAt", silence.startsAt(),
-                        "endsAt", silence.endsAt(),
-                        "createdBy", author,
-                        "comment", entry.getKey()));
+                http.post(
+                        URI.create(api + "silences"),
+                        Optional.empty(),
+                        Map.of(
+                                "matchers", matchers,
+                                "startsAt", silence.startsAt(),
+                                "endsAt", silence.endsAt(),
+                                "createdBy", author,
+                                "comment", entry.getKey()));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+
 /** Builds the request bodies of webhooks. */
 final class Notifications {
 
@@ -22,7 +23,9 @@ final class Notifications {
         return new WebhookBody(
                 settings.installation(),
                 now,
-                changes.stream().map(alert -> AlertView.of(alert, List.of(), settings)).toList());
+                changes.stream()
+                        .map(alert -> AlertView.of(alert, List.of(), settings))
+                        .toList());
     }
 
     /** Returns one message with a line for each change. If there are many, it lists the critical ones. */
@@ -40,9 +43,12 @@ final class Notifications {
 
     private static String slackLine(Alert alert, AlertSettings settings) {
         // These three characters start links and mentions, and a summary can quote a node's response.
-        String summary = alert.summary().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        String summary =
+                alert.summary().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         return alert.resolvedAt().isPresent()
                 ? "*RESOLVED* [%s] %s".formatted(settings.installation(), summary)
-                : "*%s* [%s] %s <%s|Runbook>".formatted(alert.severity(), settings.installation(), summary, settings.runbookUrl(alert.rule()));
+                : "*%s* [%s] %s <%s|Runbook>"
+                        .formatted(
+                                alert.severity(), settings.installation(), summary, settings.runbookUrl(alert.rule()));
     }
 }

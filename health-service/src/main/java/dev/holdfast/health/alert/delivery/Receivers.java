@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** Creates the senders of the configured receivers, and counts and logs their attempts. Thread-safe. */
 public record Receivers(AlertSettings settings, WebhookSender http, InstantSource clock, MeterRegistry meters) {
 

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Raises {@code STORE_UNAVAILABLE} without the store. No lease can be acquired during an outage, so each replica that
  * notices it sends its own alert. The alert exists only in this process, and uses the rule and the silences that were
@@ -81,7 +82,8 @@ public final class StoreOutageDelivery implements Reconciler<String> {
         Outbox outbox = outboxes.computeIfAbsent(name, _ -> new Outbox(receivers.newSender(name)));
         Instant now = receivers.clock().instant();
         Optional<Instant> outage = failingSince.get();
-        boolean refresh = Duration.between(outbox.refreshedAt, now).abs().compareTo(AlertDelivery.REFRESH_INTERVAL) >= 0;
+        boolean refresh =
+                Duration.between(outbox.refreshedAt, now).abs().compareTo(AlertDelivery.REFRESH_INTERVAL) >= 0;
         if (outage.isEmpty()) {
             outbox.firing.ifPresent(alert -> outbox.undelivered.add(alert.withResolvedAt(Optional.of(now))));
             outbox.firing = Optional.empty();
@@ -96,7 +98,11 @@ public final class StoreOutageDelivery implements Reconciler<String> {
             outbox.undelivered.removeFirst();
         }
         if (refresh || !outbox.undelivered.isEmpty()) {
-            if (!receivers.attempt(name, () -> outbox.sender.send(List.copyOf(outbox.undelivered), outbox.firing.stream().toList()))) {
+            if (!receivers.attempt(
+                    name,
+                    () -> outbox.sender.send(
+                            List.copyOf(outbox.undelivered),
+                            outbox.firing.stream().toList()))) {
                 return context.backOff();
             }
             outbox.undelivered.clear();
@@ -118,7 +124,9 @@ public final class StoreOutageDelivery implements Reconciler<String> {
         Signal signal = Signal.of(
                 rule.id(),
                 Map.of(Signal.COMPONENT, self.value()),
-                Optional.of(self + " cannot write to the store. Without the store, there are no failovers and no other alerts."));
+                Optional.of(
+                        self
+                                + " cannot write to the store. Without the store, there are no failovers and no other alerts."));
         return Optional.of(AlertDecider.newAlert(signal, rule, since).withId(since.toEpochMilli()))
                 .filter(_ -> rule.enabled() && !now.isBefore(since.plus(rule.pendingPeriod())))
                 .filter(alert -> settings.silences().stream().noneMatch(silence -> silence.matches(alert.key(), now)));

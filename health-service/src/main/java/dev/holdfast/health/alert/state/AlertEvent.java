@@ -1,6 +1,7 @@
 package dev.holdfast.health.alert.state;
 
 import dev.holdfast.model.journal.JournalEventType;
+
 /** The journal events of alerts, rules and silences. */
 public enum AlertEvent implements JournalEventType {
     ALERT_FIRED,

@@ -20,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+
 /** The stored types of alerting. Alerts have no owner, so that deleting a resource still delivers their resolution. */
 public final class AlertResources {
 
-    public static final ResourceType<Alert> FIRING =
-            ResourceType.of("firing-alert", Alert.class, alert -> List.of(alert.id()), Alert::version, Alert::withVersion);
+    public static final ResourceType<Alert> FIRING = ResourceType.of(
+            "firing-alert", Alert.class, alert -> List.of(alert.id()), Alert::version, Alert::withVersion);
 
     /** Sorted by the revision of the resolution, which lets a receiver read only what it has not been sent. */
     public static final ResourceType<ResolvedAlert> RESOLVED = ResourceType.of(
@@ -52,7 +53,9 @@ public final class AlertResources {
     /** Returns up to {@code limit} alerts that resolved after the revision, oldest first. */
     public static List<Alert> resolvedAfter(StateView view, long revision, int limit) {
         ResourceQuery query = new ResourceQuery(ResourceKey.of(revision + 1), ResourceQuery.ALL.to(), false, limit);
-        return view.resources(RESOLVED, query).stream().map(ResolvedAlert::alert).toList();
+        return view.resources(RESOLVED, query).stream()
+                .map(ResolvedAlert::alert)
+                .toList();
     }
 
     /** Returns up to {@code limit} alerts that resolved before the revision, newest first. */
@@ -65,12 +68,21 @@ public final class AlertResources {
     /** Returns an event about the alert's resource. Its evidence has the alert's ID, rule, severity and labels. */
     public static JournalEntry event(AlertEvent type, String actor, Alert alert, String message) {
         Map<String, Object> evidence = new HashMap<>(alert.labels());
-        evidence.putAll(Map.of("alert", alert.id(), "rule", alert.rule().name(), "severity", alert.severity().name()));
-        Function<String, Optional<String>> label = name -> Optional.ofNullable(alert.labels().get(name));
+        evidence.putAll(Map.of(
+                "alert",
+                alert.id(),
+                "rule",
+                alert.rule().name(),
+                "severity",
+                alert.severity().name()));
+        Function<String, Optional<String>> label =
+                name -> Optional.ofNullable(alert.labels().get(name));
         return new JournalEntry(
                 type.name(),
                 actor,
-                label.apply(Signal.REGION).filter(_ -> alert.rule() == AlertType.REGION_DOWN).map(RegionId::new),
+                label.apply(Signal.REGION)
+                        .filter(_ -> alert.rule() == AlertType.REGION_DOWN)
+                        .map(RegionId::new),
                 label.apply(Signal.CLUSTER).map(ClusterId::new),
                 label.apply(Signal.NODE).map(NodeId::new),
                 message,

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
+
 /**
  * Where alerts are delivered. All replicas of health-service must have the same settings.
  *
@@ -74,8 +75,11 @@ public record AlertSettings(
                 throw new IllegalArgumentException(prefix + ".type must be alertmanager, webhook or slack");
             }
             requireHttpUrl(prefix + ".url", receiver.url());
-            if (receiver.secret().filter(secret -> secret.length() < MIN_SECRET_LENGTH).isPresent()) {
-                throw new IllegalArgumentException(prefix + ".secret must have at least " + MIN_SECRET_LENGTH + " characters");
+            if (receiver.secret()
+                    .filter(secret -> secret.length() < MIN_SECRET_LENGTH)
+                    .isPresent()) {
+                throw new IllegalArgumentException(
+                        prefix + ".secret must have at least " + MIN_SECRET_LENGTH + " characters");
             }
         });
     }
@@ -89,7 +93,9 @@ public record AlertSettings(
     }
 
     private static void requireHttpUrl(String setting, @Nullable URI url) {
-        if (url == null || url.getHost() == null || !List.of("http", "https").contains(String.valueOf(url.getScheme()))) {
+        if (url == null
+                || url.getHost() == null
+                || !List.of("http", "https").contains(String.valueOf(url.getScheme()))) {
             throw new IllegalArgumentException(setting + " must be an http or https URL with a host");
         }
     }

@@ -1,5 +1,8 @@
 package dev.holdfast.health.alert.delivery;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.health.alert.decision.AlertDecider;
@@ -24,14 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import tools.jackson.databind.json.JsonMapper;
-import org.junit.jupiter.api.AutoClose;
 
 /** Runs against a real Alertmanager. Each test has its own installation name, so that they can share the server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -85,18 +86,28 @@ class AlertmanagerSenderIT {
         Alert first = alert(1);
         sender.send(List.of(first), List.of(first));
         awaitNotifications("silenced", "firing 1");
-        Silence silence = new Silence(7, Optional.of(AlertType.NODE_DOWN), Map.of(Signal.NODE, "shop-1"), "Repair", "ops",
-                Instant.now(), Instant.now().plusSeconds(600), Revision.NONE);
+        Silence silence = new Silence(
+                7,
+                Optional.of(AlertType.NODE_DOWN),
+                Map.of(Signal.NODE, "shop-1"),
+                "Repair",
+                "ops",
+                Instant.now(),
+                Instant.now().plusSeconds(600),
+                Revision.NONE);
         sender.replaceSilences(List.of(silence));
         sender("silenced", Clock.systemUTC()).replaceSilences(List.of(silence));
         sender("another", Clock.systemUTC()).replaceSilences(List.of());
 
-        assertThat(JSON.readTree(alertmanager.get("/api/v2/alerts?filter=installation%3Dsilenced")).at("/0/status/silencedBy")).hasSize(1);
+        assertThat(JSON.readTree(alertmanager.get("/api/v2/alerts?filter=installation%3Dsilenced"))
+                        .at("/0/status/silencedBy"))
+                .hasSize(1);
 
         sender.send(List.of(first.withResolvedAt(Optional.of(Instant.now()))), List.of());
         sender.replaceSilences(List.of());
         sender.send(List.of(alert(2)), List.of(alert(2)));
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(notifications("silenced")).contains("firing 2"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(notifications("silenced")).contains("firing 2"));
     }
 
     private AlertSender sender(String installation, InstantSource clock) {
@@ -105,19 +116,26 @@ class AlertmanagerSenderIT {
     }
 
     private static Alert alert(long id) {
-        Signal signal = Signal.of(AlertType.NODE_DOWN, Map.of(Signal.NODE, "shop-1"), Optional.of("Node shop-1 is down."));
-        return AlertDecider.newAlert(signal, AlertRule.defaultOf(AlertType.NODE_DOWN), Instant.now().minusSeconds(30)).withId(id);
+        Signal signal =
+                Signal.of(AlertType.NODE_DOWN, Map.of(Signal.NODE, "shop-1"), Optional.of("Node shop-1 is down."));
+        return AlertDecider.newAlert(
+                        signal,
+                        AlertRule.defaultOf(AlertType.NODE_DOWN),
+                        Instant.now().minusSeconds(30))
+                .withId(id);
     }
 
     private void awaitNotifications(String installation, String... expected) {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(notifications(installation)).containsExactly(expected));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(notifications(installation)).containsExactly(expected));
     }
 
     private List<String> notifications(String installation) {
         return alertmanager.notifications().stream()
                 .map(JSON::readTree)
                 .filter(body -> body.at("/commonLabels/installation").asString().equals(installation))
-                .map(body -> body.path("status").asString() + " " + body.at("/commonLabels/incident").asString())
+                .map(body -> body.path("status").asString() + " "
+                        + body.at("/commonLabels/incident").asString())
                 .toList();
     }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.agent.postgres.config;
 
-import java.util.Comparator;
-import java.util.stream.Stream;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.ControlFile;
@@ -18,8 +16,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 /** Periodically publishes this replica's signals. A report without signals still shows that the replica is live. */
 public final class ReplicaReporter implements Reconciler<String> {
 

@@ -12,6 +12,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+
 /** Starts the {@link ReplicaReporter} of a control service. */
 @AutoConfiguration(after = PostgresStoreAutoConfiguration.class)
 @ConditionalOnBean(ReplicaReports.class)
@@ -34,6 +35,7 @@ public class SignalAutoConfiguration {
     Controller<String> replicaReportController(ReconcilerRuntime runtime, ReplicaReporter reporter) {
         Duration timeToLive = ReplicaReports.TIME_TO_LIVE;
         return runtime.newController(
-                new ControllerOptions("replica-report", 1, timeToLive, RETRY_INTERVAL, timeToLive.dividedBy(3)), reporter);
+                new ControllerOptions("replica-report", 1, timeToLive, RETRY_INTERVAL, timeToLive.dividedBy(3)),
+                reporter);
     }
 }

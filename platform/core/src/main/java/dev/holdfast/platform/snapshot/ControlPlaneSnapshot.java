@@ -1,6 +1,5 @@
 package dev.holdfast.platform.snapshot;
 
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.model.id.ClusterId;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The durable state of the control plane at one revision, including secrets. It has no health, alerts, operations,

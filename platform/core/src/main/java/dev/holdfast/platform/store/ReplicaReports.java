@@ -3,6 +3,7 @@ package dev.holdfast.platform.store;
 import dev.holdfast.model.alert.Signal;
 import java.time.Duration;
 import java.util.List;
+
 /**
  * Holds the latest measurements of each control service replica. A report creates no revision and does not wait for
  * changes. Reports do not survive a crash or failover of the store. All methods throw

@@ -1,12 +1,13 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.platform.store.ReplicaReports;
+import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
-import dev.holdfast.platform.store.ReplicaReports;
-import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.core.JacksonException;
+
 /** Stores replica reports in an unlogged table, so that they produce no WAL. */
 final class PostgresReplicaReports implements ReplicaReports {
 
@@ -31,10 +32,7 @@ final class PostgresReplicaReports implements ReplicaReports {
             jdbc.sql("""
                     INSERT INTO replica_report (replica, document, reported_at)
                     VALUES (:replica, :document, clock_timestamp())
-                    ON CONFLICT (replica) DO UPDATE SET document = excluded.document, reported_at = excluded.reported_at""")
-                    .param("replica", replica)
-                    .param("document", document)
-                    .update();
+                    ON CONFLICT (replica) DO UPDATE SET document = excluded.document, reported_at = excluded.reported_at""").param("replica", replica).param("document", document).update();
             return jdbc.sql("DELETE FROM replica_report WHERE replica IN (SELECT replica FROM replica_report WHERE NOT "
                             + IS_CURRENT + " FOR UPDATE SKIP LOCKED)")
                     .update();
@@ -44,7 +42,8 @@ final class PostgresReplicaReports implements ReplicaReports {
     @Override
     public List<Report> current() {
         return transactions
-                .read(() -> jdbc.sql("SELECT document FROM replica_report WHERE " + IS_CURRENT + " ORDER BY reported_at")
+                .read(() -> jdbc.sql(
+                                "SELECT document FROM replica_report WHERE " + IS_CURRENT + " ORDER BY reported_at")
                         .query((row, _) -> row.getString("document"))
                         .list())
                 .stream()

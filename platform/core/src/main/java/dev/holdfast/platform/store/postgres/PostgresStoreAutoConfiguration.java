@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.platform.store.ReplicaReports;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
@@ -8,6 +7,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
+import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StoreRetention;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
