@@ -16,6 +16,10 @@
       <artifactId>platform-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>service-discovery</artifactId>
     </dependency>
