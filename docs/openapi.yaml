@@ -9435,6 +9435,10 @@ components:
           items:
             $ref: "#/components/schemas/GatewayTrafficViewDistance"
           description: "Connection measurements by region."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the gateway. Counters are comparable only between responses with the same value."
     GatewayTrafficViewDistance:
       type: "object"
       properties:
@@ -12971,7 +12975,7 @@ components:
         takingTraffic:
           type: "integer"
           format: "int32"
-          description: "Number of nodes to which this gateway routes."
+          description: "Number of nodes to which this gateway routes, directly or through regional gateways."
         panic:
           type: "boolean"
           description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."
@@ -13060,7 +13064,7 @@ components:
           description: "Human-readable reason for the verdict."
         takesTraffic:
           type: "boolean"
-          description: "Whether this gateway sends new requests to the node."
+          description: "Whether this gateway sends new requests to the node. Behind regional gateways, whether it is eligible."
         outstanding:
           type: "integer"
           format: "int32"

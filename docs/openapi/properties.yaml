@@ -670,6 +670,7 @@ GatewayTrafficView:
   region: Region of this gateway, if configured.
   forwarded: Request counters by cluster and region since the gateway started.
   distances: Connection measurements by region.
+  startedAt: Start time of the gateway. Counters are comparable only between responses with the same value.
 
 GatewayTrafficViewDistance:
   region: Region ID.
@@ -1512,7 +1513,7 @@ StatusViewClusterStatus:
   id: Cluster ID.
   nodes: Number of nodes.
   healthy: Number of healthy nodes.
-  takingTraffic: Number of nodes to which this gateway routes.
+  takingTraffic: Number of nodes to which this gateway routes, directly or through regional gateways.
   panic: Whether so few nodes are available that this gateway routes to all of them, regardless of health.
   primary: Primary state of an active-passive cluster.
   spares: Spare state of an N+1 cluster.
@@ -1536,7 +1537,7 @@ StatusViewNodeStatus:
   degraded: Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share.
   since: Time of the last verdict change.
   reason: Human-readable reason for the verdict.
-  takesTraffic: Whether this gateway sends new requests to the node.
+  takesTraffic: Whether this gateway sends new requests to the node. Behind regional gateways, whether it is eligible.
   outstanding: Number of in-flight requests from this gateway.
   ejectedUntil: End of the node's ejection by this gateway. Absent unless ejected.
 

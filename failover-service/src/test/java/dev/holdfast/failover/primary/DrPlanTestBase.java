@@ -304,7 +304,8 @@ abstract class DrPlanTestBase {
                 Optional.empty(),
                 List.of(new GatewayTrafficView.Forwarded(
                         new ClusterId("shop"), new RegionId("us"), responses, errors, Duration.ZERO)),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     final BackupStatus backupsOfAge(Duration age) {

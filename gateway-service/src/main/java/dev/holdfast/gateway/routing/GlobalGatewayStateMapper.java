@@ -41,16 +41,19 @@ public final class GlobalGatewayStateMapper {
         Optional<ClusterSnapshot> known = Optional.ofNullable(state.clusters().get(gateways));
         Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(state.clusters());
         clusters.replaceAll((id, snapshot) -> {
-            if (snapshot.cluster().settings().routes().isEmpty()) {
-                return snapshot;
+            if (isSubstituted(snapshot.cluster(), gateways)) {
+                return known.map(regional -> routeViaGateways(regional, snapshot))
+                        .orElseGet(() -> snapshot.withNodes(List.of()));
             }
             // Routes to the gateway cluster itself would cause a loop.
-            return id.equals(gateways)
-                    ? withRoutes(snapshot, List.of())
-                    : known.map(regional -> routeViaGateways(regional, snapshot))
-                            .orElseGet(() -> snapshot.withNodes(List.of()));
+            return snapshot.cluster().settings().routes().isEmpty() ? snapshot : withRoutes(snapshot, List.of());
         });
         return state.withClusters(clusters);
+    }
+
+    /** Returns whether {@link #substituteRegionalGateways} replaces the nodes of the cluster. */
+    public static boolean isSubstituted(Cluster cluster, ClusterId gateways) {
+        return !cluster.settings().routes().isEmpty() && !cluster.id().equals(gateways);
     }
 
     private static ClusterSnapshot withRoutes(ClusterSnapshot snapshot, List<Route> routes) {

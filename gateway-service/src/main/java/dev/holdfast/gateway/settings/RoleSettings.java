@@ -3,6 +3,7 @@ package dev.holdfast.gateway.settings;
 import dev.holdfast.gateway.routing.GlobalGatewayStateMapper;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Cluster;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -38,6 +39,11 @@ public record RoleSettings(
 
     public boolean isGlobal() {
         return role == Role.GLOBAL;
+    }
+
+    /** Returns whether this gateway reaches the nodes of the cluster only through regional gateways. */
+    public boolean routesViaRegionalGateways(Cluster cluster) {
+        return isGlobal() && GlobalGatewayStateMapper.isSubstituted(cluster, new ClusterId(regionalGateways));
     }
 
     /** Returns the cluster state that this gateway uses for routing. */

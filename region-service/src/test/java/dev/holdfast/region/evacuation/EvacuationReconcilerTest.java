@@ -108,7 +108,8 @@ class EvacuationReconcilerTest {
                 false,
                 Optional.of(own),
                 List.of(new GatewayTrafficView.Forwarded(SHOP, own, responses, 0, Duration.ZERO)),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private long nanos() {

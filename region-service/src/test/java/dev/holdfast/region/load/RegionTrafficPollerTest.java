@@ -43,7 +43,8 @@ class RegionTrafficPollerTest {
                         List.of(new GatewayTrafficView.Forwarded(
                                 SHOP, EU, responses, errors, Duration.ofMillis(20 * responses))),
                         List.of(new GatewayTrafficView.Distance(
-                                US, Optional.of(Duration.ofMillis(responses)).filter(_ -> errors < 100), errors))));
+                                US, Optional.of(Duration.ofMillis(responses)).filter(_ -> errors < 100), errors)),
+                        Optional.empty()));
     }
 
     private void advanceAndPoll(long more) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,9 +16,14 @@ import java.util.Optional;
  * @param region the gateway's region; empty if it is not configured
  * @param forwarded cumulative counters since the gateway started
  * @param distances measurements for the regions that the gateway has attempted to reach
+ * @param startedAt when the gateway started; counters are comparable only between responses with the same value
  */
 public record GatewayTrafficView(
-        boolean global, Optional<RegionId> region, List<Forwarded> forwarded, List<Distance> distances) {
+        boolean global,
+        Optional<RegionId> region,
+        List<Forwarded> forwarded,
+        List<Distance> distances,
+        Optional<Instant> startedAt) {
 
     public GatewayTrafficView {
         distances = requireNonNullElse(distances, List.of());

@@ -19,7 +19,9 @@ class ErrorWindowTest {
                 new ClusterId("shop"), new RegionId("eu"), responses, errors, Duration.ZERO);
         return window.with(
                 Instant.EPOCH.plusSeconds(second),
-                Map.of("gateway", new GatewayTrafficView(false, Optional.empty(), List.of(counts), List.of())),
+                Map.of(
+                        "gateway",
+                        new GatewayTrafficView(false, Optional.empty(), List.of(counts), List.of(), Optional.empty())),
                 true);
     }
 

@@ -18,6 +18,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.traffic.Limits;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,7 @@ final class GatewayClustersController {
     private final NodeActivity activity;
     private final ClusterForwardingRegistry registry;
     private final GatewayLocation location;
+    private final Instant startedAt;
 
     /**
      * The role and region of this gateway.
@@ -62,18 +64,24 @@ final class GatewayClustersController {
             Supplier<ClusterState> state,
             NodeActivity activity,
             ClusterForwardingRegistry registry,
-            GatewayLocation location) {
+            GatewayLocation location,
+            Instant startedAt) {
         this.state = state;
         this.activity = activity;
         this.registry = registry;
         this.location = location;
+        this.startedAt = startedAt;
     }
 
     @GetMapping("/api/v1/gateway/traffic")
     @Operation(operationId = "getTrafficByRegion", summary = "Get traffic by region")
     GatewayTrafficView traffic() {
         return new GatewayTrafficView(
-                location.global(), location.region(), activity.trafficByRegion(), location.regionLatencies());
+                location.global(),
+                location.region(),
+                activity.trafficByRegion(),
+                location.regionLatencies(),
+                Optional.of(startedAt));
     }
 
     @GetMapping("/api/v1/gateway/clusters/{id}/nodes")

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The primary of a cluster, as shown on the status page.
+ * The primary of a cluster, as shown on the console.
  *
  * @param since when the phase began
  * @param phaseDescription a human-readable description of the phase

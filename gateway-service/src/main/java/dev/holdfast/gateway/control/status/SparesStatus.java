@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The spares of an N+1 cluster, as shown on the status page.
+ * The spares of an N+1 cluster, as shown on the console.
  *
  * @param epoch increases whenever a spare is activated or released
  * @param shortfall the number of missing nodes for which no spare is available

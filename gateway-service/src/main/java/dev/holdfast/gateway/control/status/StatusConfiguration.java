@@ -9,7 +9,9 @@ import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.settings.LocalitySettings;
 import dev.holdfast.gateway.settings.RoleSettings;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
+import java.time.Instant;
 import java.util.function.Supplier;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,7 +29,8 @@ public class StatusConfiguration {
             JsonMapper mapper,
             ControlPlaneShutdownSignal shutdown) {
         Supplier<StatusView> status = () -> StatusProjection.project(
-                role.routingState(feed.state()),
+                feed.state(),
+                role::routesViaRegionalGateways,
                 feed.isConnected(),
                 activity.tableRevision(),
                 activity::nodeView,
@@ -47,11 +50,13 @@ public class StatusConfiguration {
             LocalitySettings locality,
             RegionLatencyMonitor monitor,
             NodeActivity activity,
-            ClusterForwardingRegistry registry) {
+            ClusterForwardingRegistry registry,
+            ApplicationContext context) {
         return new GatewayClustersController(
                 () -> role.routingState(feed.state()),
                 activity,
                 registry,
-                new GatewayLocation(role.isGlobal(), locality.locality().map(Locality::region), monitor));
+                new GatewayLocation(role.isGlobal(), locality.locality().map(Locality::region), monitor),
+                Instant.ofEpochMilli(context.getStartupDate()));
     }
 }

@@ -14,6 +14,7 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.Region;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Combines the stored cluster state with the routing state of this gateway. */
 final class StatusProjection {
@@ -33,19 +33,21 @@ final class StatusProjection {
     /**
      * Builds the status view.
      *
-     * @param state the state that this gateway uses for routing
+     * @param viaRegionalGateways tests whether this gateway reaches a cluster's nodes only through regional gateways
      * @param activity returns the routing state of a node
      * @param inPanic tests whether a cluster is in panic mode on this gateway
      */
     static StatusView project(
             ClusterState state,
+            Predicate<Cluster> viaRegionalGateways,
             boolean storeReachable,
             Revision tableRevision,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         List<ClusterStatus> clusters = state.clusters().values().stream()
                 .sorted(Comparator.comparing(snapshot -> snapshot.cluster().id()))
-                .map(snapshot -> clusterStatus(state, snapshot, activity, inPanic))
+                .map(snapshot ->
+                        clusterStatus(state, snapshot, viaRegionalGateways.test(snapshot.cluster()), activity, inPanic))
                 .toList();
         List<NodeStatus> nodes =
                 clusters.stream().flatMap(cluster -> cluster.members().stream()).toList();
@@ -65,24 +67,26 @@ final class StatusProjection {
                 region.zones(),
                 regions.regions().contains(region.id()),
                 regions.shares().getOrDefault(region.id(), RoutingControl.FULL_SHARE),
-                countDistinct(nodes.stream()),
-                countDistinct(nodes.stream().filter(NodeStatus::takesTraffic)));
-    }
-
-    /** On a global gateway, a regional gateway appears as a node of several clusters. */
-    private static int countDistinct(Stream<NodeStatus> nodes) {
-        return Math.toIntExact(nodes.map(NodeStatus::id).distinct().count());
+                nodes.size(),
+                count(nodes, NodeStatus::takesTraffic));
     }
 
     private static ClusterStatus clusterStatus(
             ClusterState state,
             ClusterSnapshot snapshot,
+            boolean viaRegionalGateways,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         ClusterId id = snapshot.cluster().id();
         boolean panic = inPanic.test(id);
         List<NodeStatus> nodes = snapshot.nodes().stream()
-                .map(node -> nodeStatus(node, snapshot, activity.apply(node.id()), panic))
+                .map(node -> {
+                    GatewayNodeView routing = activity.apply(node.id());
+                    boolean takesTraffic = viaRegionalGateways
+                            ? snapshot.takesTraffic(node)
+                            : isRoutedTo(node, snapshot, routing, panic);
+                    return nodeStatus(node, snapshot, routing, takesTraffic);
+                })
                 .toList();
         return new ClusterStatus(
                 id,
@@ -97,17 +101,20 @@ final class StatusProjection {
                 nodes);
     }
 
-    private static NodeStatus nodeStatus(Node node, ClusterSnapshot snapshot, GatewayNodeView routing, boolean panic) {
-        Optional<NodeHealth> health = snapshot.healthOf(node.id());
-        NodePhase phase = node.phase(snapshot.cluster().settings(), health);
-        boolean serves = !snapshot.isBlockedByRoutingControl(node)
+    private static boolean isRoutedTo(Node node, ClusterSnapshot snapshot, GatewayNodeView routing, boolean panic) {
+        if (!panic) {
+            return routing.takesTraffic() && routing.ejectedUntil().isEmpty();
+        }
+        return !snapshot.isBlockedByRoutingControl(node)
                 && !snapshot.isInactiveSpare(node)
                 && node.adminState() == AdminState.ENABLED
                 && node.weight() > 0
-                && phase == NodePhase.SERVING;
-        boolean takesTraffic = panic
-                ? serves
-                : routing.takesTraffic() && routing.ejectedUntil().isEmpty();
+                && node.phase(snapshot.cluster().settings(), snapshot.healthOf(node.id())) == NodePhase.SERVING;
+    }
+
+    private static NodeStatus nodeStatus(
+            Node node, ClusterSnapshot snapshot, GatewayNodeView routing, boolean takesTraffic) {
+        Optional<NodeHealth> health = snapshot.healthOf(node.id());
         return new NodeStatus(
                 node.id(),
                 node.region(),
@@ -116,7 +123,7 @@ final class StatusProjection {
                 node.weight(),
                 snapshot.roleOf(node.id()),
                 node.adminState(),
-                phase,
+                node.phase(snapshot.cluster().settings(), health),
                 health.map(NodeHealth::status).orElse(HealthStatus.UNKNOWN),
                 health.filter(NodeHealth::degraded).isPresent(),
                 health.map(NodeHealth::since),

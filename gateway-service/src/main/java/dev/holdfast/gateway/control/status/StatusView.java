@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Regions, clusters and nodes as seen by one gateway. On a global gateway, the nodes of each cluster are the regional
- * gateways.
+ * Regions, clusters and nodes as seen by one gateway. A global gateway does not know the in-flight requests and
+ * ejections of the nodes behind regional gateways, and reports only whether those nodes are eligible for traffic.
  *
  * @param tableRevision the revision of the current routing table
  * @param storeReachable whether a control service that reaches the store responds; if not, this is the last known state

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.control.status;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +11,7 @@ import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -207,7 +209,9 @@ class StatusTest {
     }
 
     @Test
-    void globalGatewayShowsRegionalGatewaysAsNodes() {
+    void globalGatewayShowsTheNodesBehindRegionalGateways() {
+        StatusFixtures.setAdminState(store, "node-3", AdminState.DRAINING);
+        activity.setNodeState("node-1", false, 0, Optional.empty());
         StatusFixtures.declareGateways(store);
         activity.setNodeState("gateway-1", true, 5, Optional.empty());
         String[] role = {"--holdfast.gateway.role=GLOBAL", "--holdfast.gateway.regional-gateways=gateways"};
@@ -215,10 +219,13 @@ class StatusTest {
             WebTestClient reader = global.clientWithScope("read");
             await().untilAsserted(() ->
                     reader.get().uri("/api/v1/status").exchange().expectBody().json("""
-                            {"regions": [{"id": "eu", "nodes": 1, "takingTraffic": 1}],
+                            {"regions": [{"id": "eu", "nodes": 4, "takingTraffic": 3}],
                              "clusters": [
-                              {"id": "gateways", "members": [{"id": "gateway-1"}]},
-                              {"id": "shop", "nodes": 1, "takingTraffic": 1, "members": [{"id": "gateway-1"}]}
+                              {"id": "gateways", "members": [{"id": "gateway-1", "outstanding": 5}]},
+                              {"id": "shop", "nodes": 3, "takingTraffic": 2, "members": [
+                                {"id": "node-1", "takesTraffic": true},
+                                {"id": "node-2", "takesTraffic": true},
+                                {"id": "node-3", "takesTraffic": false}]}
                             ]}"""));
             reader.get()
                     .uri("/api/v1/gateway/clusters/shop")
@@ -227,6 +234,24 @@ class StatusTest {
                     .json("""
                             {"cluster": "shop", "outstanding": 5}""");
         }
+    }
+
+    @Test
+    void identifiesTrafficCountersByStartTime() {
+        try (ControlPlaneFixture other = ControlPlaneFixture.start(store, activity)) {
+            assertThat(startedAt(client)).isEqualTo(startedAt(client));
+            assertThat(startedAt(other.clientWithScope("read"))).isNotEqualTo(startedAt(client));
+        }
+    }
+
+    private static Object startedAt(WebTestClient reader) {
+        Map<?, ?> traffic = reader.get()
+                .uri("/api/v1/gateway/traffic")
+                .exchange()
+                .returnResult(Map.class)
+                .getResponseBody()
+                .blockFirst();
+        return requireNonNull(requireNonNull(traffic).get("startedAt"));
     }
 
     @Test
