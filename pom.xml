@@ -55,6 +55,9 @@
     <picocli.version>4.7.7</picocli.version>
     <record-builder.version>52</record-builder.version>
     <re2j.version>1.8</re2j.version>
+    <bootstrap.version>5.3.8</bootstrap.version>
+    <lit-html.version>3.3.1</lit-html.version>
+    <uplot.version>1.6.30</uplot.version>
 
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
@@ -62,6 +65,7 @@
     <grpc.version>1.85.1</grpc.version>
     <embedded-redis.version>1.4.3</embedded-redis.version>
     <playwright.version>1.62.0</playwright.version>
+    <axe-core.version>4.10.2</axe-core.version>
     <checker-qual.version>3.55.1</checker-qual.version>
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -240,6 +244,53 @@
         <artifactId>playwright</artifactId>
         <version>${playwright.version}</version>
         <scope>test</scope>
+      </dependency>
+      <!-- Only its copy of axe.min.js is used. -->
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>playwright</artifactId>
+        <version>${axe-core.version}</version>
+        <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The console uses none of the dependencies of these WebJars, which include a version range. -->
+      <dependency>
+        <groupId>org.webjars</groupId>
+        <artifactId>bootstrap</artifactId>
+        <version>${bootstrap.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lit-html</artifactId>
+        <version>${lit-html.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.openapi.OpenApiDocument;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -158,7 +164,7 @@ class ControlPortTest {
     }
 
     @Test
-    void servesSelfContainedStatusPage() {
+    void servesSelfContainedConsole() {
         plane.anonymousClient()
                 .get()
                 .uri("/")
@@ -179,12 +185,40 @@ class ControlPortTest {
                 .expectHeader()
                 .valueEquals("Referrer-Policy", "no-referrer");
         String page = text("/");
-        assertThat(page).contains("<title>Status · Holdfast</title>").doesNotContain("http://", "https://");
+        assertThat(page).contains("<title>Holdfast</title>").doesNotContain("http://", "https://");
         assertThat(page).doesNotContainPattern("<script(?![^>]* src=)").doesNotContain(" style=", " onclick=");
-        for (String script : List.of("/status.js", "/primaries.js", "/regions.js")) {
-            assertThat(text(script)).as(script).doesNotContain("innerHTML", "insertAdjacentHTML", "eval(");
+    }
+
+    @Test
+    void servesConsoleWithoutTokenAndNeverInsertsMarkup() throws IOException {
+        Path root = Path.of("src/main/resources/control-plane");
+        try (Stream<Path> files = Files.walk(root.resolve("console"))) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(text("/" + root.relativize(file)))
+                            .doesNotContain("innerHTML", "insertAdjacentHTML", "unsafeHTML", "eval("));
         }
-        assertThat(text("/status.css")).doesNotContain("url(");
+    }
+
+    @Test
+    void servesConsoleLibrariesWithoutToken() {
+        List<String> libraries = Pattern.compile("/webjars/[^\"]+")
+                .matcher(text("/") + text("/console/libraries.js"))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+
+        assertThat(libraries).isNotEmpty();
+        for (String library : libraries) {
+            plane.anonymousClient()
+                    .get()
+                    .uri(library)
+                    .exchange()
+                    .expectStatus()
+                    .isOk()
+                    .expectHeader()
+                    .contentTypeCompatibleWith(library.endsWith(".css") ? "text/css" : "text/javascript");
+        }
     }
 
     private static String text(String path) {

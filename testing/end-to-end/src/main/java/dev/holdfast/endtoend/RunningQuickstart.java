@@ -220,8 +220,8 @@ public final class RunningQuickstart implements AutoCloseable {
         return Path.of(ready.group("data"));
     }
 
-    /** Returns the URL of the status page. */
-    String statusPage() {
+    /** Returns the URL of the console. */
+    String console() {
         return ready.group("control") + "/";
     }
 

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Playwright;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +17,11 @@ final class Chromium implements AutoCloseable {
 
     private static final List<String> EXECUTABLES = List.of("chromium", "chromium-browser", "google-chrome");
 
-    static final String MISSING =
-            "no Chromium (" + String.join(", ", EXECUTABLES) + ") is on the PATH, so the status page"
-                    + " is not tested in a browser; install it with: apt-get install chromium";
+    static final String MISSING = "no Chromium (" + String.join(", ", EXECUTABLES) + ") is on the PATH, so the console"
+            + " is not tested in a browser; install it with: apt-get install chromium";
+
+    /** Differs from UTC, so that tests notice a missing conversion. */
+    static final ZoneId TIME_ZONE = ZoneId.of("Europe/Berlin");
 
     /** Containers provide no namespaces for the sandbox, and the browser must connect only to the gateway. */
     private static final List<String> ARGUMENTS = List.of(
@@ -67,7 +70,9 @@ final class Chromium implements AutoCloseable {
 
     /** Opens an empty page, 1280 pixels wide, in a separate browser context. */
     Page newPage() {
-        return browser.newContext(new Browser.NewContextOptions().setViewportSize(1280, 800))
+        return browser.newContext(new Browser.NewContextOptions()
+                        .setViewportSize(1280, 800)
+                        .setTimezoneId(TIME_ZONE.getId()))
                 .newPage();
     }
 

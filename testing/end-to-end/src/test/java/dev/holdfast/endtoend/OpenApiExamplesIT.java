@@ -128,7 +128,7 @@ class OpenApiExamplesIT {
         int offset = URI.create(quickstart.gateway()).getPort() - DEFAULT_GATEWAY_PORT;
         String shifted = PORT.matcher(body).replaceAll(port -> String.valueOf(Integer.parseInt(port.group()) + offset));
         HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(quickstart.statusPage()).resolve(path))
+                        URI.create(quickstart.console()).resolve(path))
                 .timeout(Duration.ofSeconds(20))
                 .header("Authorization", "Bearer " + quickstart.token())
                 .header("Content-Type", type)

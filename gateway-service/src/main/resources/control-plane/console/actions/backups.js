@@ -1,0 +1,93 @@
+import { formatBytes, formatTime, fromLocalInput, toLocalInput } from "../format.js";
+import { href } from "../router.js";
+import { STARTS_OPERATION } from "./operations.js";
+
+/** @param status the cluster's BackupStatus */
+export function backupActions(status) {
+  const { cluster, backups } = status;
+  const types = [
+    ["FULL", "Full"],
+    ["DIFFERENTIAL", "Differential"],
+    ["INCREMENTAL", "Incremental"],
+  ];
+  const backUp = {
+    ...STARTS_OPERATION,
+    label: "Back up",
+    subject: cluster,
+    path: `/clusters/${cluster}/backups`,
+    fields: [
+      {
+        name: "type",
+        label: "Type",
+        options: types,
+        help: "Without pgBackRest, every backup is full.",
+        affectsDryRun: true,
+      },
+    ],
+    description: "The primary is backed up while it keeps serving. Retention then removes expired backups.",
+  };
+  const verify = {
+    ...STARTS_OPERATION,
+    label: "Verify",
+    subject: cluster,
+    path: `/clusters/${cluster}/backups/verifications`,
+    body: () => ({}),
+    description:
+      "The latest state is restored into an isolated scratch instance and checked. The cluster is not changed.",
+  };
+  return backups.length > 0 ? [backUp, verify, restore(status)] : [backUp];
+}
+
+function restore({ cluster, backups, windows }) {
+  const snapshots = backups
+    .filter((backup) => backup.snapshot)
+    .map(({ snapshot }) => [`snapshot/${snapshot}`, `Snapshot ${snapshot}`]);
+  const points = [["time", "A point in time"], ["end", "The end of the archive"], ...snapshots];
+  const last = windows.toSorted((a, b) => Date.parse(a.until) - Date.parse(b.until)).at(-1);
+  return {
+    label: "Restore",
+    subject: cluster,
+    path: "/restores",
+    destructive: true,
+    description: `This discards every change after the target, in all databases of ${cluster}. The cluster keeps
+      serving until a copy has been recovered. All servers are then stopped, the copy becomes the primary, and the
+      other nodes are cloned from it.`,
+    fields: [
+      { name: "point", label: "Restore to", options: points, affectsDryRun: true },
+      {
+        name: "time",
+        label: `Time (${Intl.DateTimeFormat().resolvedOptions().timeZone})`,
+        type: "datetime-local",
+        value: last ? toLocalInput(last.until) : "",
+        help: last && `The latest window is from ${formatTime(last.from)} to ${formatTime(last.until)}.`,
+        required: true,
+        affectsDryRun: true,
+        when: ({ point }) => point === "time",
+      },
+      { name: "confirm", label: `Type ${cluster} to confirm`, pattern: cluster, required: true, dryRunValue: cluster },
+    ],
+    body: ({ point, time, confirm }) => ({ cluster, confirm, target: recoveryTarget(point, time) }),
+    preview: describePlan,
+    next: ({ operation }) => href("operations", operation.id),
+  };
+}
+
+function describePlan({ plan: { backup, walBytes, timeline } }, { target }) {
+  const until = target?.time ? `, until ${formatTime(target.time)}` : "";
+  return `Recovery would start from the backup ${backup.label} (${formatBytes(backup.databaseBytes)}), and replay up to
+    ${formatBytes(walBytes)} of WAL on timeline ${timeline}${until}.`;
+}
+
+function recoveryTarget(point, time) {
+  if (point === "end") {
+    return undefined;
+  }
+  if (point !== "time") {
+    return { snapshot: point.slice("snapshot/".length) };
+  }
+  // Without a time, the API would restore to the end of the archive.
+  if (!time) {
+    throw new Error("enter the time to restore to");
+  }
+  return { time: fromLocalInput(time) };
+}

@@ -1,0 +1,133 @@
+// Conditions that need an operator's attention, from the gateway's status.
+
+import { actionButton } from "../actions/dialog.js";
+import { resumeAllFailovers } from "../actions/failovers.js";
+import { formatTime, plural } from "../format.js";
+import { html } from "../libraries.js";
+import { stream } from "../status.js";
+import { link, notice } from "./widgets.js";
+
+const MAX_NOTICES = 5;
+
+const describePause = ({ by, since, reason }) => `by ${by} since ${formatTime(since)}: ${reason}`;
+
+export const inPlaceOf = (node) => (node ? ` in place of ${node}` : "");
+
+/** Returns the notices that every page shows. */
+export function systemNotices() {
+  const { status, failures, receivedAt } = stream;
+  const notices = [
+    failures > 1 &&
+      notice("warning", `This gateway is unreachable. Showing the status as of ${formatTime(receivedAt)}.`),
+    !status.storeReachable &&
+      notice(
+        "warning",
+        `The state store or the control services are unreachable. Routing continues with the last known state,
+          which is shown here.`,
+      ),
+    status.globalPause &&
+      notice(
+        "warning",
+        html`
+          Automatic failover is paused for all clusters ${describePause(status.globalPause)}
+          ${actionButton(resumeAllFailovers())}
+        `,
+      ),
+    ...status.clusters.flatMap(outageNotices),
+    ...status.clusters.flatMap(trafficNotices),
+  ].filter(Boolean);
+  const rest = notices.splice(MAX_NOTICES);
+  return rest.length === 0
+    ? notices
+    : [
+        ...notices,
+        html`
+          <details class="mb-2">
+            <summary>${plural(rest.length, "more notice")}</summary>
+            ${rest}
+          </details>
+        `,
+      ];
+}
+
+function outageNotices({ id, primary, spares, panic }) {
+  const name = link("clusters", id);
+  return [
+    primary?.blocked && notice("danger", html`The primary of ${name} may be down, and failover is blocked.`),
+    spares?.shortfall > 0 && notice("danger", html`Cluster ${name} has too few nodes, and no spare is available.`),
+    panic &&
+      notice(
+        "danger",
+        html`
+          Cluster ${name} is in panic mode: too few nodes are available, so requests are distributed over all nodes.
+        `,
+      ),
+  ];
+}
+
+function trafficNotices({ id, fault, lostDependency }) {
+  const name = link("clusters", id);
+  const effects = [
+    fault?.delay && `delayed by ${fault.delay}`,
+    fault?.abort && `aborted with status ${fault.abort}`,
+  ].filter(Boolean);
+  return [
+    Date.parse(fault?.until) > Date.now() &&
+      notice(
+        "warning",
+        html`
+          Fault injected by ${fault.by}: ${fault.percent}% of the requests to ${name} are ${effects.join(" and ")} until
+          ${formatTime(fault.until)}.
+        `,
+      ),
+    lostDependency &&
+      notice(
+        "warning",
+        html`
+          Cluster ${name} depends on ${link("clusters", lostDependency)}, which is down. Until it recovers, failed
+          checks do not mark nodes of ${id} as unhealthy unless they refuse connections.
+        `,
+      ),
+  ];
+}
+
+/** Returns the notices about a primary, most urgent first. */
+export function primaryNotices({ blocked, paused, scheduled, durabilityRisks, pendingDataLossChecks }) {
+  return [
+    blocked && notice("danger", `Failover blocked: ${blocked.reason} (${blocked.code}). ${blocked.remedy}`),
+    paused && notice("warning", `Automatic failover is paused for this cluster ${describePause(paused)}`),
+    scheduled &&
+      notice(
+        "info",
+        html`
+          Switchover from ${scheduled.from} to ${scheduled.target ?? "the best standby"} at ${formatTime(scheduled.at)},
+          scheduled by ${scheduled.by}${scheduled.reason ? `: ${scheduled.reason}` : ""}.
+        `,
+      ),
+    durabilityRisks.length > 0 &&
+      notice("warning", `A failover could lose acknowledged writes. ${durabilityRisks.join(". ")}.`),
+    pendingDataLossChecks.length > 0 &&
+      notice(
+        "warning",
+        `Possible data loss on ${pendingDataLossChecks.join(", ")}. The loss is measured when the former primary
+          returns.`,
+      ),
+  ].filter(Boolean);
+}
+
+/** Returns the notices about the spares of a cluster, most urgent first. */
+export function spareNotices({ shortfall, activating, paused, active }) {
+  return [
+    shortfall > 0 && notice("danger", `Short of ${plural(shortfall, "node")}, and no spare is available.`),
+    ...activating.map(({ spare, replacedNode, blocked }) =>
+      notice(
+        blocked ? "danger" : "info",
+        `${spare} is being activated${inPlaceOf(replacedNode)}${blocked ? `, but is blocked: ${blocked}` : ""}.`,
+      ),
+    ),
+    paused && notice("warning", `Automatic activation and release of spares is paused ${describePause(paused)}`),
+    ...active.map(({ spare, replacedNode, since }) =>
+      notice("info", `${spare} has been active${inPlaceOf(replacedNode)} since ${formatTime(since)}.`),
+    ),
+  ].filter(Boolean);
+}

@@ -1,0 +1,103 @@
+// The only module that knows how requests are authenticated. The token is kept in this tab's session storage.
+
+import { html } from "./libraries.js";
+
+const STORAGE_KEY = "holdfast.token";
+/** A token must be valid in an HTTP header. */
+const TOKEN_SYNTAX = /^[\x21-\x7e]+$/;
+
+/** `accepted` tells an expired token from one that was never valid. Null while signed out. */
+let session = null;
+let error = "";
+let onChange = null;
+
+/** Restores the session, and calls the listener now and after every sign-in and sign-out. */
+export function watchCredentials(listener) {
+  onChange = listener;
+  window.addEventListener("hashchange", signInFromUrl);
+  if (!signInFromUrl()) {
+    const token = sessionStorage.getItem(STORAGE_KEY);
+    session = token ? { token, accepted: true } : null;
+    onChange();
+  }
+}
+
+/** Signs in with /#token=TOKEN, and removes the token from the address bar and the history. */
+function signInFromUrl() {
+  const token = new URLSearchParams(location.hash.slice(1)).get("token");
+  if (token === null) {
+    return false;
+  }
+  history.replaceState(null, "", location.pathname + location.search);
+  signIn(token);
+  return true;
+}
+
+function signIn(token) {
+  if (!TOKEN_SYNTAX.test(token)) {
+    signOut("A token must contain only printable ASCII characters and no spaces.");
+    return;
+  }
+  sessionStorage.setItem(STORAGE_KEY, token);
+  session = { token, accepted: false };
+  error = "";
+  onChange();
+}
+
+/** @param reason shown on the sign-in page */
+export function signOut(reason = "") {
+  sessionStorage.removeItem(STORAGE_KEY);
+  session = null;
+  error = reason;
+  onChange();
+}
+
+export function isSignedIn() {
+  return session !== null;
+}
+
+/** Like fetch, with the credentials added. Status 401 signs out and keeps the route, so that sign-in returns to it. */
+export async function authenticatedFetch(path, options) {
+  const used = session;
+  const headers = { ...options.headers, Authorization: `Bearer ${used.token}` };
+  const response = await fetch(path, { ...options, headers, cache: "no-store" });
+  used.accepted ||= response.ok;
+  if (response.status === 401 && used === session) {
+    signOut(
+      used.accepted ? "The token has expired or was revoked. Sign in again to continue." : "The token is not valid.",
+    );
+  }
+  return response;
+}
+
+export function signInPage() {
+  const submit = (event) => {
+    event.preventDefault();
+    const token = event.target.elements.token.value.trim();
+    event.target.reset();
+    signIn(token);
+  };
+  return html`
+    <form class="card card-body sign-in" autocomplete="off" @submit=${submit}>
+      <h1>Sign in</h1>
+      <p>
+        Enter a token with the
+        <code>read</code>
+        scope. It is stored in this browser tab until the tab is closed.
+      </p>
+      <label class="form-label" for="token">Access token</label>
+      <div class="input-group">
+        <input
+          id="token"
+          class="form-control"
+          type="password"
+          required
+          autocomplete="off"
+          aria-describedby="token-error"
+        />
+        <button class="btn btn-primary">Sign in</button>
+      </div>
+      <p id="token-error" class="text-danger-emphasis mt-2 mb-0" role="alert">${error}</p>
+    </form>
+  `;
+}

@@ -1,0 +1,88 @@
+// Starts the console. A page is a function from the state to a template, and is called again after every change.
+
+import { closeDialog } from "./actions/dialog.js";
+import { isSignedIn, watchCredentials } from "./credentials.js";
+import { clearHistory, sampleTraffic } from "./history.js";
+import { render } from "./libraries.js";
+import { alertsPage } from "./pages/alerts.js";
+import { backupsPage } from "./pages/backups.js";
+import { clusterPage } from "./pages/cluster.js";
+import { clustersPage } from "./pages/clusters.js";
+import { deploymentsPage } from "./pages/deployments.js";
+import { drPlanPage } from "./pages/dr-plan.js";
+import { drPlansPage } from "./pages/dr-plans.js";
+import { drillPage } from "./pages/drill.js";
+import { failoverPage } from "./pages/failover.js";
+import { failoversPage } from "./pages/failovers.js";
+import { journalPage } from "./pages/journal.js";
+import { operationPage } from "./pages/operation.js";
+import { operationsPage } from "./pages/operations.js";
+import { overviewPage } from "./pages/overview.js";
+import { clearQueries, dropUnusedQueries } from "./queries.js";
+import { onRender, requestRender } from "./rendering.js";
+import { currentRoute } from "./router.js";
+import { shell } from "./shell.js";
+import { closeStatusStream, openStatusStream } from "./status.js";
+import { initTheme } from "./theme.js";
+
+/** `page` renders #/PATH, and `detail` renders #/PATH/ID. Sections with a label appear in the navigation. */
+const SECTIONS = [
+  { path: "", label: "Overview", page: overviewPage },
+  { path: "clusters", label: "Clusters", page: clustersPage, detail: clusterPage },
+  { path: "alerts", label: "Alerts", page: alertsPage },
+  { path: "failovers", label: "Failovers", page: failoversPage, detail: failoverPage },
+  { path: "deployments", label: "Deployments", page: deploymentsPage, detail: deploymentsPage },
+  { path: "backups", label: "Backups", page: backupsPage, detail: backupsPage },
+  { path: "dr-plans", label: "DR plans", page: drPlansPage, detail: drPlanPage },
+  { path: "drills", parent: "dr-plans", detail: drillPage },
+  { path: "operations", label: "Operations", page: operationsPage, detail: operationPage },
+  { path: "journal", label: "Journal", page: journalPage },
+];
+
+/** Updates ages such as "5 s ago", and lets due queries run. */
+const TICK_MS = 1000;
+
+let renderedView = null;
+
+onRender(() => {
+  const route = currentRoute();
+  const focused = document.activeElement;
+  if (isSignedIn()) {
+    sampleTraffic();
+  }
+  try {
+    render(shell(SECTIONS, route), document.body);
+  } catch (error) {
+    // Otherwise, the previous content would stay on the screen and appear to be current.
+    console.error(error);
+    render(shell(SECTIONS, route, error), document.body);
+  }
+  dropUnusedQueries();
+  document.title = `${document.querySelector("h1")?.textContent ?? "Console"} · Holdfast`;
+  const view = isSignedIn() ? route.path : "sign-in";
+  if (view !== renderedView) {
+    renderedView = view;
+    window.scrollTo(0, 0);
+    (document.getElementById("token") ?? document.querySelector("main")).focus({ preventScroll: true });
+  } else if (!focused.isConnected) {
+    // Such as the button of an action that no longer applies.
+    document.querySelector("main").focus({ preventScroll: true });
+  }
+});
+
+initTheme();
+watchCredentials(() => {
+  closeDialog();
+  closeStatusStream();
+  clearQueries();
+  clearHistory();
+  if (isSignedIn()) {
+    openStatusStream();
+  }
+  requestRender();
+});
+window.addEventListener("hashchange", () => {
+  closeDialog();
+  requestRender();
+});
+setInterval(requestRender, TICK_MS);

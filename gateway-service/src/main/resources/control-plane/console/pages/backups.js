@@ -1,0 +1,104 @@
+import { backupActions } from "../actions/backups.js";
+import { actionButtons } from "../actions/dialog.js";
+import { jobProgress, operationTable } from "../components/operations.js";
+import { recoveryWindows } from "../components/recovery-window.js";
+import {
+  ago,
+  badge,
+  card,
+  empty,
+  facts,
+  heading,
+  link,
+  loaded,
+  note,
+  notice,
+  paginated,
+  table,
+} from "../components/widgets.js";
+import { formatBytes, formatDuration, formatTime, label, plural } from "../format.js";
+import { html, nothing } from "../libraries.js";
+import { query } from "../queries.js";
+import { href } from "../router.js";
+
+/** Shows the backups of the cluster `id`, or of the first PostgreSQL cluster. */
+export function backupsPage({ id, status, parameters }) {
+  const databases = status.clusters.filter(({ primary }) => primary?.guaranteed).map((cluster) => cluster.id);
+  const cluster = id ?? databases[0];
+  if (!cluster) {
+    return html`${heading("Backups")}${card("Backups", empty("There is no PostgreSQL cluster."))}`;
+  }
+  const result = query(`/clusters/${cluster}/backups`, { intervalMs: 10000 });
+  const unconfigured = result.error?.code === "backups-not-configured";
+  const tab = (name) => html`
+    <a
+      class="nav-link py-1 ${name === cluster ? "active" : ""}"
+      aria-current=${name === cluster ? "page" : nothing}
+      href=${href("backups", name)}
+    >
+      ${name}
+    </a>
+  `;
+  return html`
+    ${
+      databases.length > 1
+        ? html`<nav class="nav nav-pills mb-2" aria-label="Clusters">${databases.map(tab)}</nav>`
+        : nothing
+    }
+    ${heading(`Backups of ${cluster}`, { actions: result.data && actionButtons(backupActions(result.data)) })}
+    ${unconfigured ? notice("warning", result.error.message) : loaded(result, (data) => details(data, parameters))}
+  `;
+}
+
+function details(status, parameters) {
+  const { cluster, problems, running, backups } = status;
+  const restores = loaded(query(`/restores?cluster=${cluster}&limit=5`), ({ items }) => operationTable(items));
+  return html`
+    ${problems.map((problem) => notice("danger", problem))}
+    ${
+      running &&
+      card(
+        "In progress",
+        html`${link("operations", running.operation, label(running.type))}${jobProgress(running.progress)}`,
+      )
+    }
+    ${card("Recoverable window", recoveryWindows(status))}
+    ${card("Repository", repository(status))}
+    ${card("Backups", paginated(backups.toReversed(), parameters, backupTable))}
+    ${card("Recent restores", restores)}
+  `;
+}
+
+function repository({ repository: location, archiving, pendingSegments, lastVerification }) {
+  const pending =
+    pendingSegments === undefined ? "The primary is unreachable" : `${plural(pendingSegments, "segment")} pending`;
+  return facts({
+    "WAL archiving": html`${archiving ? badge("Working", "success") : badge("Not working", "danger")}${note(pending)}`,
+    "Last verification": lastVerification ? verification(lastVerification) : badge("Never", "warning"),
+    Location: html`<span class="text-break">${location}</span>`,
+  });
+}
+
+function verification({ problems, startedAt, restoreDuration }) {
+  const detail =
+    problems.length > 0 ? problems.join(" ") : restoreDuration && `Restored in ${formatDuration(restoreDuration)}`;
+  return html`
+    ${problems.length > 0 ? badge("Failed", "danger") : badge("Passed", "success")} ${ago(startedAt)}${note(detail)}
+  `;
+}
+
+function backupTable(backups) {
+  const columns = {
+    Backup: (backup) => html`${backup.label}${note(backup.snapshot && `Snapshot ${backup.snapshot}`)}`,
+    Type: (backup) => label(backup.type),
+    Completed: (backup) => formatTime(backup.completedAt),
+    Size: (backup) => html`
+      ${formatBytes(backup.databaseBytes)}${note(`${formatBytes(backup.repositoryBytes)} stored`)}
+    `,
+    Verified: (backup) => (backup.verifiedAt ? ago(backup.verifiedAt) : "No"),
+  };
+  return table("Backups", backups, columns, {
+    key: (backup) => backup.label,
+    whenEmpty: "The repository has no backup.",
+  });
+}

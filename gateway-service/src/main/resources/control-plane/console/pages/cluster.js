@@ -1,0 +1,135 @@
+import { actionButtons } from "../actions/dialog.js";
+import { primaryActions } from "../actions/failovers.js";
+import { lineChart } from "../components/chart.js";
+import { failoverTable, phaseBar } from "../components/failovers.js";
+import { nodesCard } from "../components/node-table.js";
+import { primaryNotices, spareNotices } from "../components/notices.js";
+import { card, empty, heading, link, loaded, note, notice, spinner, stateBadge } from "../components/widgets.js";
+import { formatBytes, formatNumber, formatSeconds, plural } from "../format.js";
+import { recordSample, SAMPLE_INTERVAL_MS, samples } from "../history.js";
+import { html, nothing } from "../libraries.js";
+import { query } from "../queries.js";
+import { href } from "../router.js";
+
+/** Readiness conditions that the primary's own notices already show. */
+const SHOWN_AS_NOTICES = ["PAUSED", "DURABILITY_WEAKENED"];
+const POWERS_OF_TWO = Array.from({ length: 50 }, (_, exponent) => 2 ** exponent);
+
+export function clusterPage({ id, status, parameters }) {
+  const cluster = status.clusters.find((candidate) => candidate.id === id);
+  if (!cluster) {
+    return html`${heading(`Cluster ${id}`)}${notice("warning", "This gateway knows no such cluster.")}`;
+  }
+  const { primary, spares } = cluster;
+  const isPostgres = Boolean(primary?.guaranteed);
+  const counts = `${formatNumber(cluster.takingTraffic)} of ${plural(cluster.nodes, "node")}
+    receiving traffic, ${formatNumber(cluster.healthy)} healthy`;
+  const links = html`
+    ${isPostgres ? link("backups", id, "Backups") : nothing}
+    <a href=${href("journal", "", { cluster: id })}>Events</a>
+  `;
+  return html`
+    ${heading(`Cluster ${id}`, { state: note(counts), actions: links })}
+    ${spares && spareNotices(spares)}
+    ${primary && card("Primary", primarySummary(cluster), actionButtons(primaryActions(cluster)))}
+    ${isPostgres ? nothing : card("Traffic", trafficCharts(id))}
+    ${nodesCard(cluster, parameters, isPostgres ? standbys(cluster) : undefined)}
+    ${isPostgres ? card("Replication and connections", databaseCharts(cluster)) : nothing}
+    ${primary || spares ? recentFailovers(cluster) : nothing}
+  `;
+}
+
+function primarySummary({ id, primary }) {
+  // STEADY needs no description, and BLOCKED has a notice with the reason.
+  const phase = ["STEADY", "BLOCKED"].includes(primary.phase) ? "" : `: ${primary.phaseDescription}`;
+  return html`
+    <p class="mb-2">
+      ${stateBadge(primary.phase)}
+      <strong>${primary.primary}</strong>
+      is primary in epoch ${primary.epoch}${phase}. ${primary.guaranteed && describeGuarantee(primary.guaranteed)}
+    </p>
+    ${primaryNotices(primary)}
+    ${primary.guaranteed && primary.phase === "STEADY" ? readiness(id, primary.epoch) : nothing}
+  `;
+}
+
+function describeGuarantee({ required, standbys }) {
+  if (required === 0) {
+    return "No standby is guaranteed to have every acknowledged write.";
+  }
+  const quorum = required === standbys.length ? "" : `at least ${required} of `;
+  return `Every acknowledged write is also on ${quorum}${standbys.toSorted().join(", ")}.`;
+}
+
+/** Never shows an outdated assessment, or one about a former primary. */
+function readiness(id, epoch) {
+  const { data, error } = query(`/clusters/${id}/readiness`, { version: epoch });
+  if (error) {
+    return html`${stateBadge("UNKNOWN")} Could not assess failover readiness: ${error.message}`;
+  }
+  if (!data) {
+    return spinner();
+  }
+  const conditions = data.conditions.filter(({ type }) => !SHOWN_AS_NOTICES.includes(type));
+  return html`
+    <p class=${conditions.length > 0 ? "mb-2" : "mb-0"}>${stateBadge(data.status)} ${data.summary}</p>
+    ${conditions.map(({ blocking, reason, remedy }) => notice(blocking ? "danger" : "warning", `${reason}. ${remedy}`))}
+  `;
+}
+
+function standbys({ id, primary }) {
+  const onData = (view) =>
+    recordSample(`lag/${id}`, Object.fromEntries(view.standbys.map(({ node, lagBytes }) => [node, lagBytes])));
+  const { data, error } = query(`/clusters/${id}/replication`, {
+    intervalMs: SAMPLE_INTERVAL_MS,
+    version: primary.epoch,
+    onData,
+  });
+  return error || !data ? [] : data.standbys;
+}
+
+function trafficCharts(id) {
+  const chart = (title, name, format, minimumRange) =>
+    lineChart(title, { samples: samples(`traffic/${id}`), series: [name], format, minimumRange });
+  return html`
+    <div class="row">
+      ${chart("Requests per second", "rate", formatNumber, 1)}
+      ${chart("Errors", "errors", (percent) => `${formatNumber(percent)}%`, 1)}
+      ${chart("Mean latency", "latency", formatSeconds, 0.005)}
+    </div>
+    ${note("Attempts by this gateway since the console was opened. An error is a 5xx status or no response.")}
+  `;
+}
+
+/** The gateway does not parse the PostgreSQL protocol, so it has no request rate, errors or latency for a database. */
+function databaseCharts({ id, members }) {
+  const onData = (nodes) =>
+    recordSample(`connections/${id}`, Object.fromEntries(nodes.map(({ node, inFlight }) => [node, inFlight])));
+  query(`/gateway/clusters/${id}/nodes`, { intervalMs: SAMPLE_INTERVAL_MS, onData });
+  const series = members.map((node) => node.id);
+  const lag = {
+    samples: samples(`lag/${id}`),
+    series,
+    format: formatBytes,
+    minimumRange: 1024,
+    increments: POWERS_OF_TWO,
+  };
+  const connections = { samples: samples(`connections/${id}`), series, format: formatNumber, minimumRange: 4 };
+  return html`
+    <div class="row">${lineChart("Replication lag", lag)}${lineChart("Connections", connections)}</div>
+    ${note("WAL that each standby has not flushed, and connections through this gateway, while this page is open.")}
+  `;
+}
+
+function recentFailovers({ id, spares }) {
+  const body = loaded(query(`/failovers?cluster=${id}&limit=3`), ({ items }) =>
+    items.length === 0
+      ? empty("None.")
+      : html`${items[0].endedAt ? nothing : phaseBar(items[0])}${failoverTable(items)}`,
+  );
+  return card(
+    spares ? "Recent activations" : "Recent failovers",
+    body,
+    html`<a href=${href("failovers", "", { cluster: id })}>Show all</a>`,
+  );
+}

@@ -1,0 +1,53 @@
+import { actionButton } from "../actions/dialog.js";
+import { evacuate } from "../actions/regions.js";
+import { evacuationsQuery, inProgressCard, isActiveEvacuation, recentActivityCard } from "../components/activity.js";
+import { firingAlertsCard } from "../components/alerts.js";
+import { topologyDiagram } from "../components/topology.js";
+import { badge, card, empty, facts, heading, note, table } from "../components/widgets.js";
+import { formatNumber } from "../format.js";
+import { requestRate } from "../history.js";
+import { html, nothing } from "../libraries.js";
+
+export function overviewPage({ status }) {
+  const undeclared = empty("No regions are declared. Declare one with PUT /api/v1/regions/{id}.");
+  return html`
+    ${heading("Overview")}
+    <section class="card card-body mb-3 summary" aria-label="Summary">${summary(status)}</section>
+    <div class="row gx-3">
+      <div class="col-lg-8">
+        ${card("Topology", status.regions.length > 0 ? topologyDiagram(status) : undeclared)}
+        ${card("Regions", regionTable(status.regions))}
+      </div>
+      <div class="col-lg-4">${firingAlertsCard()}${inProgressCard()}${recentActivityCard()}</div>
+    </div>
+  `;
+}
+
+function summary({ clusters }) {
+  const nodes = clusters.flatMap((cluster) => cluster.members);
+  const share = (field) =>
+    `${formatNumber(clusters.reduce((sum, cluster) => sum + cluster[field], 0))} of ${formatNumber(nodes.length)}`;
+  const rate = requestRate();
+  return facts({
+    "Healthy nodes": share("healthy"),
+    "Receiving traffic": share("takingTraffic"),
+    Clusters: formatNumber(clusters.length),
+    "Requests per second": rate === undefined ? "–" : formatNumber(rate),
+    "In-flight requests": formatNumber(nodes.reduce((sum, node) => sum + node.outstanding, 0)),
+  });
+}
+
+function regionTable(regions) {
+  const evacuating = evacuationsQuery().data?.items.some(isActiveEvacuation);
+  const routing = ({ off, share }) =>
+    off || share < 100 ? badge(off ? "Off" : `${share}% share`, "warning") : badge("On", "success");
+  return table("Regions", regions, {
+    Region: ({ id, displayName }) => html`${displayName}${note(displayName !== id && id)}`,
+    Routing: routing,
+    Zones: (region) => region.zones.join(", "),
+    "Receiving traffic": (region) => `${formatNumber(region.takingTraffic)} of ${formatNumber(region.nodes)}`,
+    ...(regions.length > 1 && {
+      Actions: (region) => (region.off || evacuating ? nothing : actionButton(evacuate(region))),
+    }),
+  });
+}

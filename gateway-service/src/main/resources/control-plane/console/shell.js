@@ -1,0 +1,97 @@
+// The frame around every page: navigation, connection state, notices and the action dialog.
+
+import { actionDialog } from "./actions/dialog.js";
+import { alertCount } from "./components/alerts.js";
+import { systemNotices } from "./components/notices.js";
+import { badge, heading, notice, spinner } from "./components/widgets.js";
+import { isSignedIn, signInPage, signOut } from "./credentials.js";
+import { html, keyed, nothing } from "./libraries.js";
+import { href } from "./router.js";
+import { stream } from "./status.js";
+import { themeSelector } from "./theme.js";
+
+/** @param error the exception that rendering the page has thrown, if any */
+export function shell(sections, route, error) {
+  const section = sections.find(({ path }) => path === route.section);
+  return html`
+    <a class="visually-hidden-focusable d-block p-2" href="#main" @click=${skipToMain}>Skip to main content</a>
+    <header class="bg-body border-bottom">
+      <div class="container-xxl d-flex flex-wrap align-items-center column-gap-3 row-gap-1 py-2">
+        <span class="navbar-brand fs-5 fw-semibold">
+          <img src="/favicon.svg" alt="" width="26" height="26" />
+          Holdfast
+        </span>
+        <span id="connection" class="me-auto" role="status">${connectionState()}</span>
+        <div class="d-flex align-items-center gap-3">
+          <a href="/swagger-ui.html">API</a>
+          ${themeSelector()}
+          ${
+            isSignedIn()
+              ? html`<button class="btn btn-sm btn-default" @click=${() => signOut()}>Sign out</button>`
+              : nothing
+          }
+        </div>
+      </div>
+      ${isSignedIn() ? navigation(sections, section) : nothing}
+    </header>
+    <main id="main" class="container-xxl py-3" tabindex="-1">
+      ${isSignedIn() ? content(section, route, error) : signInPage()}
+    </main>
+    ${actionDialog()}
+  `;
+}
+
+/** Following the link would replace the route. */
+function skipToMain(event) {
+  event.preventDefault();
+  document.getElementById("main").focus();
+}
+
+function connectionState() {
+  if (!isSignedIn()) {
+    return badge("Not connected");
+  }
+  if (stream.failures > 0) {
+    return badge("Reconnecting", "warning");
+  }
+  return stream.status ? badge("Live", "success") : badge("Connecting");
+}
+
+function navigation(sections, current) {
+  const link = ({ path, label }) => {
+    const active = path === (current?.parent ?? current?.path);
+    return html`
+      <a class="nav-link ${active ? "active" : ""}" aria-current=${active ? "page" : nothing} href=${href(path)}>
+        ${label} ${path === "alerts" ? alertCount() : nothing}
+      </a>
+    `;
+  };
+  return html`
+    <nav class="container-xxl" aria-label="Pages">
+      <div class="nav nav-underline row-gap-0">${sections.filter(({ label }) => label).map(link)}</div>
+    </nav>
+  `;
+}
+
+function content(section, route, error) {
+  if (error) {
+    return html`${heading("This page cannot be shown")}${notice("danger", String(error))}`;
+  }
+  const page = route.id ? section?.detail : section?.page;
+  if (!page) {
+    return html`
+      ${heading("Page not found")}
+      <p><a href=${href("")}>Go to the overview</a></p>
+    `;
+  }
+  if (!stream.status) {
+    return spinner();
+  }
+  return html`
+    <div id="notices" role="status">${systemNotices()}</div>
+    ${keyed(route.path, page({ ...route, status: stream.status }))}
+    <p class="small text-body-secondary mb-0">
+      Status as seen by this gateway, at routing table revision ${stream.status.tableRevision}.
+    </p>
+  `;
+}

@@ -1,0 +1,163 @@
+package dev.holdfast.endtoend;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import dev.holdfast.endtoend.FakeControlPort.RecordedRequest;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Tests the console's actions against a fake API. */
+@ExtendWith({ChromiumCondition.class, ConsoleTab.Extension.class})
+class ConsoleActionsIT {
+
+    private static final String SWITCHOVER = "/clusters/orders/switchover";
+
+    private final FakeControlPort control = new FakeControlPort();
+    private final ConsoleTab tab;
+    private final Page page;
+
+    ConsoleActionsIT(ConsoleTab tab) {
+        this.tab = tab;
+        this.page = tab.page();
+    }
+
+    @BeforeEach
+    void signIn() {
+        tab.signIn(control.address(), FakeControlPort.TOKEN);
+    }
+
+    @AfterEach
+    void stop() {
+        control.close();
+    }
+
+    @Test
+    void switchesOverByKeyboardAfterDryRun() {
+        control.accept(SWITCHOVER, "{\"epoch\": 4, \"warnings\": [\"The slot cdc is lost.\"]}");
+        tab.open("clusters/orders");
+        tab.button("Switch over, orders").focus();
+        tab.press("Enter", page.getByLabel("New primary"));
+
+        assertThat(tab.dialog()).containsText("pg-1 is shut down cleanly");
+        assertThat(tab.dialog()).containsText("Dry run passed. Epoch 4 would start immediately. The slot cdc is lost.");
+        page.getByLabel("New primary").selectOption("pg-3");
+        await().until(() -> control.requests().getLast().body().contains("pg-3"));
+        assertThat(tab.button("Switch over")).isEnabled();
+        page.getByLabel("Reason (optional)").fill("kernel update");
+        tab.press("Enter", tab.button("Switch over, orders"));
+
+        assertThat(writes(SWITCHOVER)).singleElement().satisfies(request -> {
+            assertThat(request.body()).isEqualTo("{\"target\":\"pg-3\",\"reason\":\"kernel update\",\"epoch\":3}");
+            assertThat(request.key()).hasSize(32);
+        });
+    }
+
+    @Test
+    void keepsIdempotencyKeyOnlyWhileOutcomeIsUnknown() {
+        control.accept(SWITCHOVER, "{\"epoch\": 4}");
+        control.respondToWrite(SWITCHOVER, 409, "{\"detail\": \"pg-2 and pg-3 are unreachable.\"}");
+        tab.open("clusters/orders");
+        tab.button("Switch over, orders").click();
+        tab.button("Switch over").click();
+        assertThat(tab.dialog().getByRole(AriaRole.ALERT)).hasText("pg-2 and pg-3 are unreachable.");
+
+        control.respondToWrite(SWITCHOVER, 504, "{}");
+        tab.button("Switch over").click();
+        assertThat(tab.dialog()).containsText("The request may have been executed.");
+
+        control.respondToWrite(SWITCHOVER, 202, "{}");
+        tab.button("Switch over").click();
+        assertThat(tab.dialog()).isHidden();
+        List<String> keys =
+                writes(SWITCHOVER).stream().map(RecordedRequest::key).toList();
+        assertThat(keys).hasSize(3);
+        assertThat(keys.get(1)).isNotEqualTo(keys.get(0)).isEqualTo(keys.get(2));
+    }
+
+    @Test
+    void submitsNothingAfterRejectedDryRun() {
+        String pause = "/clusters/orders/failover/pause";
+        control.respondToWrite(pause + "?dryRun=true", 403, "{\"detail\": \"This requires the operate scope.\"}");
+        tab.open("clusters/orders");
+        tab.button("Pause failover, orders").click();
+        assertThat(tab.dialog().getByRole(AriaRole.ALERT)).hasText("This requires the operate scope.");
+
+        page.getByLabel("Reason").fill("new switch");
+        page.keyboard().press("Enter");
+        assertThat(tab.button("Pause failover")).isDisabled();
+        tab.press("Escape", tab.button("Pause failover, orders"));
+        assertThat(writes(pause)).isEmpty();
+    }
+
+    @Test
+    @Tag("system")
+    void restoresOnlyWithTimeAndConfirmation() {
+        control.accept("/restores", """
+                {"operation": {"id": "op-1"}, "plan": {"timeline": 1, "walBytes": 33554432,
+                 "backup": {"label": "20260101-080000F", "completedAt": "2026-01-01T08:00:00Z", "databaseBytes": 1024}}}""");
+        tab.open("backups");
+        tab.button("Restore, orders").click();
+        assertThat(tab.dialog()).containsText("replay up to 32 MiB of WAL");
+        page.getByLabel("Time (").fill("");
+        assertThat(tab.dialog()).containsText("enter the time to restore to");
+
+        page.getByLabel("Time (").fill("2026-01-01T10:30:15");
+        page.getByLabel("Type orders to confirm").fill("order");
+        tab.button("Restore").click();
+        page.getByLabel("Type orders to confirm").fill("orders");
+        tab.button("Restore").click();
+
+        assertThat(tab.card("Progress")).containsText("pg-2: replaying WAL, 40%");
+        assertThat(writes("/restores")).extracting(RecordedRequest::body).containsExactly("""
+                {"cluster":"orders","confirm":"orders","target":{"time":"2026-01-01T09:30:15.000Z"}}""");
+    }
+
+    @Test
+    @Tag("system")
+    void evacuatesRegionAfterImpactPreviewAndOffersFailback() {
+        control.accept("/regions/eu/evacuations", """
+                {"impact": {"nodes": 3, "requestsPerSecond": 24.2, "share": 40, "utilization": 61, "withoutRedundancy": ["shop"]}}""");
+        control.accept("/evacuations/eu-1/failback", "{}");
+        tab.button("Evacuate, eu").click();
+        assertThat(tab.dialog())
+                .containsText("Affects 3 nodes and 24 requests per second (40% of the total); the other regions would"
+                        + " reach 61% utilization; no redundancy would remain for shop.");
+        control.respond("/evacuations", 200, """
+                {"items": [{"id": "eu-1", "region": "eu", "phase": "EVACUATED", "moved": 100, "status": "done"}]}""");
+        page.getByLabel("Reason (optional)").fill("cooling");
+        page.keyboard().press("Enter");
+        assertThat(tab.dialog()).isHidden();
+        assertThat(control.requests().getLast().body()).isEqualTo("{\"reason\":\"cooling\"}");
+
+        assertThat(tab.card("In progress")).containsText("Region eu is evacuated");
+        assertThat(tab.button("Evacuate, us")).isHidden();
+        tab.perform("Fail back", "eu-1", Map.of());
+        assertThat(writes("/evacuations/eu-1/failback")).hasSize(1);
+    }
+
+    @Test
+    @Tag("system")
+    void controlsDeployment() {
+        tab.open("deployments");
+        Map.of("Pause", "pause", "Promote", "promote", "Abort", "abort").forEach((label, verb) -> {
+            control.accept("/deployments/shop-4/" + verb, "{}");
+            tab.perform(label, "shop-4", Map.of());
+            assertThat(writes("/deployments/shop-4/" + verb)).hasSize(1);
+        });
+    }
+
+    private List<RecordedRequest> writes(String target) {
+        return control.requests().stream()
+                .filter(request -> request.target().equals(target))
+                .toList();
+    }
+}
