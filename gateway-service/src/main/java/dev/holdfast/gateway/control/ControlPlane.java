@@ -3,6 +3,7 @@ package dev.holdfast.gateway.control;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.openapi.OpenApiConfiguration;
 import dev.holdfast.gateway.control.access.AccessConfiguration;
+import dev.holdfast.gateway.control.access.LoginController;
 import dev.holdfast.gateway.control.apiproxy.ApiProxyConfiguration;
 import dev.holdfast.gateway.control.openapi.OpenApiController;
 import dev.holdfast.gateway.control.openapi.RunbookController;
@@ -90,6 +91,7 @@ import reactor.netty.resources.LoopResources;
     OpenApiConfiguration.class,
     OpenApiController.class,
     RunbookController.class,
+    LoginController.class,
     ProblemConfiguration.class,
     StatusConfiguration.class
 })

@@ -19,6 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessSupervisor implements AutoCloseable {
 
-    /** Other variables are removed, because they could change a service's configuration. */
-    private static final List<String> INHERITED_VARIABLES =
-            List.of("PATH", "HOME", "USER", "LANG", "LC_ALL", "TZ", "TMPDIR");
+    /** Users can add alert receivers and an identity provider. Other settings could break the quickstart's own. */
+    private static final Pattern INHERITED_VARIABLES =
+            Pattern.compile("PATH|HOME|USER|LANG|LC_ALL|TZ|TMPDIR|HOLDFAST_(ALERTS_RECEIVERS|ACCESS_OIDC)_.*");
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -227,7 +228,9 @@ public final class ProcessSupervisor implements AutoCloseable {
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(definition.log().toFile()));
-        builder.environment().keySet().retainAll(INHERITED_VARIABLES);
+        builder.environment()
+                .keySet()
+                .removeIf(name -> !INHERITED_VARIABLES.matcher(name).matches());
         builder.environment().putAll(definition.environment());
         Process process = builder.start();
         entry.process = process;

@@ -319,7 +319,7 @@ public final class Services {
     /** Gives each process the hashes of all tokens, and the plaintext only of its own, if it calls other services. */
     private Map<String, Object> accessProperties(String service) throws IOException {
         List<Map<String, Object>> tokens = new ArrayList<>();
-        for (String scope : List.of(Secrets.ADMIN, Secrets.OPERATE, Secrets.READ)) {
+        for (String scope : List.of(Secrets.ADMIN, Secrets.OPERATE, Secrets.READ, "metrics", "agent")) {
             tokens.add(tokenProperties(scope, secrets.hash(scope), scope));
         }
         tokens.add(tokenProperties(GATEWAY, secrets.hash(GATEWAY), "gateway"));

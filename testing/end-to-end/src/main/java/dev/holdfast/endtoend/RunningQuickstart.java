@@ -88,7 +88,16 @@ public final class RunningQuickstart implements AutoCloseable {
     /** Starts the script with its own defaults, apart from the arguments in {@code extraArguments}. */
     static RunningQuickstart startDefault(Path dataDirectory, Ports ports, String... extraArguments)
             throws IOException, InterruptedException {
-        return launch(command(dataDirectory, ports, extraArguments), ports);
+        return startDefault(dataDirectory, ports, Map.of(), extraArguments);
+    }
+
+    /** Like {@link #startDefault(Path, Ports, String...)}, with additional environment variables. */
+    static RunningQuickstart startDefault(
+            Path dataDirectory, Ports ports, Map<String, String> environment, String... extraArguments)
+            throws IOException, InterruptedException {
+        ProcessBuilder command = command(dataDirectory, ports, extraArguments);
+        command.environment().putAll(environment);
+        return launch(command, ports);
     }
 
     private static RunningQuickstart launch(ProcessBuilder command, Ports ports)

@@ -1,14 +1,15 @@
 package dev.holdfast.gateway.control.access;
 
 import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.access.OidcSettings;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenDirectory;
-import dev.holdfast.api.access.TokenHolder;
+import dev.holdfast.api.access.TokenIntrospector;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.control.problem.ProblemWriter;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -22,10 +23,6 @@ import org.springframework.security.config.annotation.web.reactive.EnableWebFlux
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity.HeaderSpec;
 import org.springframework.security.core.authority.AuthorityUtils;
-import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
-import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
-import org.springframework.security.oauth2.core.OAuth2TokenIntrospectionClaimNames;
-import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
 import org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenIntrospector;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.security.web.server.ServerAuthenticationEntryPoint;
@@ -36,6 +33,7 @@ import org.springframework.security.web.server.header.ReferrerPolicyServerHttpHe
 import org.springframework.security.web.server.header.XFrameOptionsServerHttpHeadersWriter.Mode;
 import org.springframework.security.web.server.savedrequest.NoOpServerRequestCache;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Requires a bearer token with the {@link RequiredScope} for every request, except for static pages. These contain no
@@ -43,14 +41,10 @@ import reactor.core.publisher.Mono;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableWebFluxSecurity
-@EnableConfigurationProperties(AccessSettings.class)
+@EnableConfigurationProperties({AccessSettings.class, OidcSettings.class})
 public class AccessConfiguration {
 
     /** Forbids external and inline content, except for the data: images that Swagger UI embeds in its style sheets. */
-    private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self';"
-            + " img-src 'self' data:; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none';"
-            + " frame-ancestors 'none'";
-
     /** Static resources that are served without a token. */
     private static final String[] PUBLIC_PATHS = {
         "/",
@@ -63,6 +57,7 @@ public class AccessConfiguration {
         "/favicon.ico",
         "/swagger-ui.html",
         "/runbooks/*.md",
+        LoginController.PATH,
         "/swagger-ui/**"
     };
 
@@ -72,15 +67,14 @@ public class AccessConfiguration {
     }
 
     @Bean
-    ReactiveOpaqueTokenIntrospector staticTokens(TokenDirectory tokens) {
-        return token -> Mono.justOrEmpty(tokens.lookup(token))
-                .map(AccessConfiguration::toPrincipal)
-                .switchIfEmpty(Mono.error(() -> new BadOpaqueTokenException("unknown token")))
-                .cast(OAuth2AuthenticatedPrincipal.class);
+    ReactiveOpaqueTokenIntrospector tokenIntrospector(TokenDirectory tokens, OidcSettings oidc) {
+        TokenIntrospector introspector = new TokenIntrospector(tokens, oidc);
+        return token -> Mono.fromCallable(() -> introspector.introspect(token))
+                .subscribeOn(introspector.mayBlock(token) ? Schedulers.boundedElastic() : Schedulers.immediate());
     }
 
     @Bean
-    SecurityWebFilterChain controlPort(ServerHttpSecurity http, ProblemWriter problems) {
+    SecurityWebFilterChain controlPort(ServerHttpSecurity http, ProblemWriter problems, OidcSettings oidc) {
         ServerAuthenticationEntryPoint unauthenticated = unauthenticatedEntryPoint(problems);
         ServerAccessDeniedHandler forbidden = accessDeniedHandler(problems);
         return http.authorizeExchange(exchanges -> exchanges
@@ -93,7 +87,7 @@ public class AccessConfiguration {
                         .accessDeniedHandler(forbidden))
                 .exceptionHandling(handling ->
                         handling.authenticationEntryPoint(unauthenticated).accessDeniedHandler(forbidden))
-                .headers(AccessConfiguration::addSecurityHeaders)
+                .headers(headers -> addSecurityHeaders(headers, oidc))
                 .securityContextRepository(NoOpServerSecurityContextRepository.getInstance())
                 // Cookies are never accepted as credentials, so cross-site request forgery is not possible.
                 .csrf(ServerHttpSecurity.CsrfSpec::disable)
@@ -102,8 +96,15 @@ public class AccessConfiguration {
                 .build();
     }
 
-    private static void addSecurityHeaders(HeaderSpec headers) {
-        headers.contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY))
+    private static void addSecurityHeaders(HeaderSpec headers, OidcSettings oidc) {
+        // The console exchanges its authorization code at the provider.
+        String provider = oidc.issuer()
+                .map(issuer -> " " + issuer.getScheme() + "://" + issuer.getRawAuthority())
+                .orElse("");
+        String directives = "default-src 'none'; script-src 'self'; style-src 'self';"
+            + " img-src 'self' data:; font-src 'self'; connect-src 'self'" + provider + "; base-uri 'none'; form-action 'none';"
+            + " frame-ancestors 'none'";
+        headers.contentSecurityPolicy(policy -> policy.policyDirectives(directives))
                 .referrerPolicy(policy -> policy.policy(ReferrerPolicy.NO_REFERRER))
                 .frameOptions(options -> options.mode(Mode.DENY));
     }
@@ -128,8 +129,8 @@ public class AccessConfiguration {
     private static ServerAuthenticationEntryPoint unauthenticatedEntryPoint(ProblemWriter problems) {
         return (exchange, failure) -> {
             exchange.getResponse().getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
-            String detail = "Send a valid token in the header \"Authorization: Bearer TOKEN\".";
-            return problems.write(exchange, ProblemCode.UNAUTHENTICATED, detail, List.of());
+            ProblemException problem = TokenIntrospector.problemOf(failure);
+            return problems.write(exchange, problem.code(), problem.detail(), List.of());
         };
     }
 
@@ -143,12 +144,5 @@ public class AccessConfiguration {
                     .formatted(request.getMethod(), request.getPath().value(), scope);
             return problems.write(exchange, ProblemCode.FORBIDDEN, detail, List.of());
         };
-    }
-
-    private static DefaultOAuth2AuthenticatedPrincipal toPrincipal(TokenHolder holder) {
-        return new DefaultOAuth2AuthenticatedPrincipal(
-                holder.name(),
-                Map.of(OAuth2TokenIntrospectionClaimNames.SUB, holder.name()),
-                List.copyOf(AuthorityUtils.createAuthorityList(holder.authorities())));
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.platform.web;
 import dev.holdfast.api.problem.Problem;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.problem.ProblemType;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.Tracer;
 import jakarta.servlet.http.HttpServletResponse;
@@ -42,7 +43,7 @@ public final class ProblemWriter {
         return ResponseEntity.status(problem.code().status()).headers(all).body(Problem.of(problem, traceId()));
     }
 
-    void write(HttpServletResponse response, ProblemCode code, String detail) throws IOException {
+    void write(HttpServletResponse response, ProblemType code, String detail) throws IOException {
         response.setStatus(code.status());
         response.setContentType(Problem.MEDIA_TYPE);
         response.getOutputStream().write(mapper.writeValueAsBytes(Problem.of(code, detail, List.of(), traceId())));

@@ -1,13 +1,13 @@
 package dev.holdfast.platform.web;
 
 import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.access.OidcSettings;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenDirectory;
-import dev.holdfast.api.access.TokenHolder;
+import dev.holdfast.api.access.TokenIntrospector;
 import dev.holdfast.api.problem.ProblemCode;
-import java.util.List;
-import java.util.Map;
+import dev.holdfast.api.problem.ProblemException;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -18,9 +18,6 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.authority.AuthorityUtils;
-import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
-import org.springframework.security.oauth2.core.OAuth2TokenIntrospectionClaimNames;
-import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.AccessDeniedHandler;
@@ -28,7 +25,7 @@ import org.springframework.security.web.access.intercept.RequestAuthorizationCon
 
 /** Requires a bearer token with the scope that {@link RequiredScope} specifies for each request. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(AccessSettings.class)
+@EnableConfigurationProperties({AccessSettings.class, OidcSettings.class})
 class SecurityConfiguration {
 
     @Bean
@@ -37,10 +34,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    OpaqueTokenIntrospector staticTokens(TokenDirectory tokens) {
-        return token -> tokens.lookup(token)
-                .map(SecurityConfiguration::toPrincipal)
-                .orElseThrow(() -> new BadOpaqueTokenException("unknown token"));
+    OpaqueTokenIntrospector tokenIntrospector(TokenDirectory tokens, OidcSettings oidc) {
+        return new TokenIntrospector(tokens, oidc);
     }
 
     @Bean
@@ -51,10 +46,8 @@ class SecurityConfiguration {
                 .oauth2ResourceServer(server -> server.opaqueToken(tokens -> {})
                         .authenticationEntryPoint((request, response, e) -> {
                             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
-                            problems.write(
-                                    response,
-                                    ProblemCode.UNAUTHENTICATED,
-                                    "Send the header \"Authorization: Bearer TOKEN\" with a valid token.");
+                            ProblemException problem = TokenIntrospector.problemOf(e);
+                            problems.write(response, problem.code(), problem.detail());
                         })
                         .accessDeniedHandler(forbidden))
                 .exceptionHandling(handling -> handling.accessDeniedHandler(forbidden))
@@ -76,12 +69,5 @@ class SecurityConfiguration {
     private static String missingScopeMessage(String method, String path) {
         String scope = RequiredScope.of(method, path).map(Scope::id).orElse("read");
         return "%s %s requires a token with the scope %s.".formatted(method, path, scope);
-    }
-
-    private static DefaultOAuth2AuthenticatedPrincipal toPrincipal(TokenHolder holder) {
-        return new DefaultOAuth2AuthenticatedPrincipal(
-                holder.name(),
-                Map.of(OAuth2TokenIntrospectionClaimNames.SUB, holder.name()),
-                List.copyOf(AuthorityUtils.createAuthorityList(holder.authorities())));
     }
 }
