@@ -17,6 +17,9 @@ auth:
   existingSecret: ""
   # More API tokens, each as {name, sha256, scopes}.
   tokens: []
+  # OpenID Connect: issuer, audience, clientId, loginScopes, nameClaim, rolesClaim, readRoles, operateRoles and
+  # adminRoles. See docs/guides/oidc.md.
+  oidc: {}
 
 # Regions by ID, each as the body of PUT /api/v1/regions/{id}. Set `default: null` to omit this one.
 regions:

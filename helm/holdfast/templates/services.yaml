@@ -10,6 +10,9 @@ holdfast:
       {{- range $values.auth.tokens }}
       - {{ toJson . }}
       {{- end }}
+    {{- with $values.auth.oidc }}
+    oidc: {{ toJson . }}
+    {{- end }}
   {{- if eq .component "health" }}
   health:
     observer:

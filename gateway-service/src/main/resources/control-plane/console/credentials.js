@@ -1,13 +1,17 @@
 // The only module that knows how requests are authenticated. The token is kept in this tab's session storage.
 
-import { html } from "./libraries.js";
+import { html, nothing } from "./libraries.js";
+import { finishLogin, isLoginResponse, loadProvider, renew, startLogin } from "./oidc.js";
+import { requestRender } from "./rendering.js";
 
-const STORAGE_KEY = "holdfast.token";
+const STORAGE_KEY = "holdfast.grant";
+const RENEWAL_RETRY_MS = 10000;
 /** A token must be valid in an HTTP header. */
 const TOKEN_SYNTAX = /^[\x21-\x7e]+$/;
 
-/** `accepted` tells an expired token from one that was never valid. Null while signed out. */
+/** `grant` has the token. `accepted` tells an expired token from one that was never valid. Null while signed out. */
 let session = null;
+let provider = null;
 let error = "";
 let onChange = null;
 
@@ -15,9 +19,15 @@ let onChange = null;
 export function watchCredentials(listener) {
   onChange = listener;
   window.addEventListener("hashchange", signInFromUrl);
-  if (!signInFromUrl()) {
-    const token = sessionStorage.getItem(STORAGE_KEY);
-    session = token ? { token, accepted: true } : null;
+  loadProvider()
+    .then((found) => (provider = found))
+    .catch((failure) => console.warn("Cannot load the sign-in settings:", failure.message))
+    .finally(requestRender);
+  if (isLoginResponse()) {
+    finishLogin().then(signIn, reportLoginFailure);
+  } else if (!signInFromUrl()) {
+    const grant = JSON.parse(sessionStorage.getItem(STORAGE_KEY));
+    session = grant ? { grant, accepted: true } : null;
     onChange();
   }
 }
@@ -29,17 +39,21 @@ function signInFromUrl() {
     return false;
   }
   history.replaceState(null, "", location.pathname + location.search);
-  signIn(token);
+  signIn({ token });
   return true;
 }
 
-function signIn(token) {
-  if (!TOKEN_SYNTAX.test(token)) {
+function reportLoginFailure(failure) {
+  signOut(`Single sign-on failed: ${failure.message}.`);
+}
+
+function signIn(grant) {
+  if (!TOKEN_SYNTAX.test(grant.token)) {
     signOut("A token must contain only printable ASCII characters and no spaces.");
     return;
   }
-  sessionStorage.setItem(STORAGE_KEY, token);
-  session = { token, accepted: false };
+  sessionStorage.setItem(STORAGE_KEY, JSON.stringify(grant));
+  session = { grant, accepted: false };
   error = "";
   onChange();
 }
@@ -56,10 +70,29 @@ export function isSignedIn() {
   return session !== null;
 }
 
+/** Concurrent requests share one renewal. After a failure, the token is used for as long as the API accepts it. */
+async function renewIfDue(used) {
+  if (used.grant.renewAt <= Date.now()) {
+    used.renewal ??= renew(used.grant)
+      .catch((failure) => {
+        console.warn("Cannot renew the token:", failure.message);
+        return { ...used.grant, renewAt: Date.now() + RENEWAL_RETRY_MS };
+      })
+      .then((grant) => {
+        Object.assign(used, { grant, renewal: null });
+        if (used === session) {
+          sessionStorage.setItem(STORAGE_KEY, JSON.stringify(grant));
+        }
+      });
+    await used.renewal;
+  }
+}
+
 /** Like fetch, with the credentials added. Status 401 signs out and keeps the route, so that sign-in returns to it. */
 export async function authenticatedFetch(path, options) {
   const used = session;
-  const headers = { ...options.headers, Authorization: `Bearer ${used.token}` };
+  await renewIfDue(used);
+  const headers = { ...options.headers, Authorization: `Bearer ${used.grant.token}` };
   const response = await fetch(path, { ...options, headers, cache: "no-store" });
   used.accepted ||= response.ok;
   if (response.status === 401 && used === session) {
@@ -75,11 +108,17 @@ export function signInPage() {
     event.preventDefault();
     const token = event.target.elements.token.value.trim();
     event.target.reset();
-    signIn(token);
+    signIn({ token });
   };
+  const singleSignOn = html`
+    <button type="button" class="btn btn-primary mb-3" @click=${() => startLogin(provider).catch(reportLoginFailure)}>
+      Use single sign-on
+    </button>
+  `;
   return html`
     <form class="card card-body sign-in" autocomplete="off" @submit=${submit}>
       <h1>Sign in</h1>
+      ${provider ? singleSignOn : nothing}
       <p>
         Enter a token with the
         <code>read</code>

@@ -64,6 +64,7 @@ final class FakeControlPort implements AutoCloseable {
         }
         server.setExecutor(threads);
         server.createContext("/", this::handleFile);
+        server.createContext("/login.json", exchange -> send(exchange, new StubResponse(200, "{}")));
         server.createContext(API, this::handleApi);
         server.start();
     }

@@ -91,6 +91,16 @@ class HelmValuesIT {
     }
 
     @Test
+    void givesTheIdentityProviderToTheFourServicesOnly() throws Exception {
+        String manifests =
+                SHELL.run(TEMPLATE + "--set auth.oidc.issuer=https://id.example.com,auth.oidc.adminRoles={ops}");
+
+        assertThat(manifests.lines())
+                .filteredOn(line -> line.contains("issuer: https://id.example.com"))
+                .hasSize(4);
+    }
+
+    @Test
     void mountsTheBackupClaimAtTheRepositoryDirectory() throws Exception {
         assertThat(SHELL.run(TEMPLATE + "--set postgresClusters.db.backupClaim=shared"
                         + ",postgresClusters.db.postgresql.backup.repository.directory=/backups"))

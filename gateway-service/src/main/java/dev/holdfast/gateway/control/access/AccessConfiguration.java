@@ -44,7 +44,6 @@ import reactor.core.scheduler.Schedulers;
 @EnableConfigurationProperties({AccessSettings.class, OidcSettings.class})
 public class AccessConfiguration {
 
-    /** Forbids external and inline content, except for the data: images that Swagger UI embeds in its style sheets. */
     /** Static resources that are served without a token. */
     private static final String[] PUBLIC_PATHS = {
         "/",
@@ -101,9 +100,11 @@ public class AccessConfiguration {
         String provider = oidc.issuer()
                 .map(issuer -> " " + issuer.getScheme() + "://" + issuer.getRawAuthority())
                 .orElse("");
+        // Forbids external and inline content, except for the data: images that Swagger UI embeds in its style sheets.
         String directives = "default-src 'none'; script-src 'self'; style-src 'self';"
-            + " img-src 'self' data:; font-src 'self'; connect-src 'self'" + provider + "; base-uri 'none'; form-action 'none';"
-            + " frame-ancestors 'none'";
+                + " img-src 'self' data:; font-src 'self'; connect-src 'self'" + provider
+                + "; base-uri 'none'; form-action 'none';"
+                + " frame-ancestors 'none'";
         headers.contentSecurityPolicy(policy -> policy.policyDirectives(directives))
                 .referrerPolicy(policy -> policy.policy(ReferrerPolicy.NO_REFERRER))
                 .frameOptions(options -> options.mode(Mode.DENY));
