@@ -70,7 +70,7 @@ export function isSignedIn() {
   return session !== null;
 }
 
-/** Concurrent requests share one renewal. After a failure, the token is used for as long as the API accepts it. */
+/** Requests share one renewal, and wait for it only if the token has expired. The provider may be down. */
 async function renewIfDue(used) {
   if (used.grant.renewAt <= Date.now()) {
     used.renewal ??= renew(used.grant)
@@ -84,6 +84,8 @@ async function renewIfDue(used) {
           sessionStorage.setItem(STORAGE_KEY, JSON.stringify(grant));
         }
       });
+  }
+  if (used.grant.expiresAt <= Date.now()) {
     await used.renewal;
   }
 }

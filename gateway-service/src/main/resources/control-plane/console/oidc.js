@@ -73,13 +73,14 @@ export function renew(grant) {
   return requestGrant(grant, { grant_type: "refresh_token", refresh_token: grant.refreshToken });
 }
 
-/** A grant has the access `token`. If it can be renewed, `renewAt` is the time for that in epoch milliseconds. */
+/** A grant has the access `token`. One that can be renewed has `renewAt` and `expiresAt`, in epoch milliseconds. */
 async function requestGrant(previous, parameters) {
   const body = new URLSearchParams({ client_id: previous.clientId, ...parameters });
   const response = await fetchJson(previous.tokenEndpoint, { method: "POST", body });
   const refreshToken = response.refresh_token ?? previous.refreshToken;
-  const renewAt = refreshToken && response.expires_in ? Date.now() + 0.75 * response.expires_in * 1000 : undefined;
-  return { ...previous, token: response.access_token, refreshToken, renewAt };
+  const lifetime = refreshToken && response.expires_in * 1000;
+  const after = (share) => (lifetime ? Date.now() + share * lifetime : undefined);
+  return { ...previous, token: response.access_token, refreshToken, renewAt: after(0.75), expiresAt: after(0.95) };
 }
 
 async function fetchJson(url, options = {}) {

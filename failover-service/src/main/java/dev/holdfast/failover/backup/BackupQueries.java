@@ -36,7 +36,7 @@ public final class BackupQueries {
         this.jobs = jobs;
     }
 
-    /** The inputs from the store. */
+    /** The inputs from the store. {@code lastBackup} has ended, so that a retry does not hide a failure. */
     record StoredBackups(
             ClusterSnapshot cluster, BackupState state, Optional<Operation> active, Optional<Operation> lastBackup) {
 
@@ -45,7 +45,8 @@ public final class BackupQueries {
                     FailoverCommands.requirePostgresCluster(view, id),
                     BackupState.of(view, id),
                     Operations.lockHolder(view, BackupOperations.locks(id)),
-                    view.operationsOfType(BackupOperations.BACKUP, Optional.of(id), Optional.empty(), 1).stream()
+                    view.operationsOfType(BackupOperations.BACKUP, Optional.of(id), Optional.empty(), 2).stream()
+                            .filter(operation -> operation.state().isFinal())
                             .findFirst());
         }
     }

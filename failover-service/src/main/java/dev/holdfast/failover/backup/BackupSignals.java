@@ -29,6 +29,8 @@ final class BackupSignals implements SignalSource {
     void update(BackupStatus status, BackupSchedule schedule, Instant now) {
         Map<String, String> labels = Signal.labelsOf(status.cluster());
         Map<Boolean, List<String>> problems = status.problems().stream()
+                .filter(problem -> !(problem.equals(BackupQueries.NO_BACKUP)
+                        && status.running().isPresent()))
                 .collect(Collectors.partitioningBy(problem -> problem.startsWith(BackupQueries.VERIFICATION_FAILED)));
         List<Signal> signals = new ArrayList<>();
         signals.add(Signal.of(

@@ -3,6 +3,7 @@ package dev.holdfast.failover.drill;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.PlanCache;
 import dev.holdfast.failover.drplan.model.DrPlan;
+import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
@@ -72,16 +73,10 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
         List<Signal> newSignals = new ArrayList<>();
         for (DrPlan plan : plans.plans()) {
             Map<DrillMode, DrillReport> byMode = new EnumMap<>(DrillMode.class);
-            store.read(view -> DrillReports.storedOf(view, plan.id()))
-                    .forEach(report -> byMode.put(report.mode(), report));
+            List<DrillReport> reports = store.read(view -> DrillReports.storedOf(view, plan.id()));
+            reports.forEach(report -> byMode.put(report.mode(), report));
             latest.addAll(byMode.values());
-            newSignals.add(Signal.of(
-                    AlertType.DRILL_OBJECTIVE_MISSED,
-                    Map.of(Signal.PLAN, plan.id().value()),
-                    byMode.values().stream()
-                            .filter(DrillMetrics::needsAttention)
-                            .findFirst()
-                            .map(DrillReports::describe)));
+            newSignals.add(toSignal(plan.id(), reports));
         }
         export(latest);
         signals = List.copyOf(newSignals);
@@ -100,8 +95,19 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
     }
 
     /** A canceled or aborted drill shows nothing about the plan, unless it had already missed an objective. */
-    private static boolean needsAttention(DrillReport report) {
-        return report.state() == DrillReport.State.FAILED || missedObjective(report);
+    static Signal toSignal(DrPlanId plan, List<DrillReport> oldestFirst) {
+        Map<DrillMode, DrillReport> failed = new EnumMap<>(DrillMode.class);
+        for (DrillReport report : oldestFirst) {
+            if (report.state() == DrillReport.State.FAILED || missedObjective(report)) {
+                failed.put(report.mode(), report);
+            } else if (hasPassed(report)) {
+                failed.remove(report.mode());
+            }
+        }
+        return Signal.of(
+                AlertType.DRILL_OBJECTIVE_MISSED,
+                Map.of(Signal.PLAN, plan.value()),
+                failed.values().stream().findFirst().map(DrillReports::describe));
     }
 
     private static boolean missedObjective(DrillReport report) {

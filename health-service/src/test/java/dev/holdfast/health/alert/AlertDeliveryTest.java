@@ -94,9 +94,9 @@ class AlertDeliveryTest {
 
     @Test
     void newReceiverGetsFiringAlertsButNoHistory() {
-        incident(0, 1);
         world.setHealth(shop.subList(1, 2), HealthStatus.UNHEALTHY);
         world.run(40);
+        incident(0, 1);
         startDelivery(ReceiverType.WEBHOOK, Severity.WARNING);
         world.run(60);
 
@@ -138,10 +138,14 @@ class AlertDeliveryTest {
         assertThat(JSON.readTree(receiver.requests().getFirst().body())
                         .path("text")
                         .asString())
-                .hasLineCount(21)
+                .hasLineCount(20)
                 .startsWith(
-                        "*CRITICAL* [prod] a &lt; b &amp; b &gt; c <https://holdfast.example/runbooks/backups-degraded.md|Runbook>\n")
-                .endsWith("<https://holdfast.example/|11 more>");
+                        "*CRITICAL* [prod] a &lt; b &amp; b &gt; c <https://holdfast.example/runbooks/backups-degraded.md|Runbook>\n");
+        world.run(5);
+        assertThat(JSON.readTree(receiver.requests().getLast().body())
+                        .path("text")
+                        .asString())
+                .hasLineCount(11);
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AlertEvaluationTest {
@@ -107,6 +108,50 @@ class AlertEvaluationTest {
         recover(west.subList(1, 20), 60);
 
         assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN);
+    }
+
+    @Test
+    void regionThatRecoversOnlyPartlyStopsSuppressing() {
+        List<Node> west = world.declare("web", Collections.nCopies(5, "west"));
+        fail(west, 60);
+        recover(west.subList(1, 5), 360);
+
+        assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN);
+    }
+
+    @Test
+    void clusterIsDownWithoutItsSynchronousStandbys() {
+        SyncQuorum quorum =
+                new SyncQuorum(1, Set.of(shop.get(1).id(), shop.get(2).id()));
+        PrimaryRecord steady = PrimaryRecord.initial(shop.getFirst().id(), 1, quorum, world.now);
+        world.change(change ->
+                change.put(new ClusterPrimary(new ClusterId("shop"), steady, Optional.empty(), Revision.NONE)));
+        fail(shop.subList(1, 2), 40);
+        assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN);
+
+        fail(shop.subList(2, 3), 40);
+        assertThat(world.firingRules()).containsExactly(AlertType.NODE_DOWN, AlertType.CLUSTER_DOWN);
+    }
+
+    @Test
+    void disablingFailedNodesDoesNotResolveClusterOutage() {
+        List<Node> web = world.declare("web", List.of("east"));
+        fail(web, 40);
+        world.change(change -> change.put(web.getFirst().withAdminState(AdminState.MAINTENANCE)));
+        world.run(60);
+
+        assertThat(world.firingRules()).containsExactly(AlertType.CLUSTER_DOWN);
+    }
+
+    @Test
+    void silenceEndsWhileReporterIsDown() {
+        world.silence(Map.of(Signal.NODE, "shop-0"), Duration.ofSeconds(100));
+        world.report(disk(95));
+        world.run(70);
+        world.reports.remove("failover");
+        world.run(40);
+
+        assertThat(world.firing().getFirst().releasedAt()).isPresent();
     }
 
     @Test

@@ -272,7 +272,7 @@ class NodeHealthApiIT {
         mvc.perform(as("read", get(alerts + "&state=RESOLVED")))
                 .andExpect(jsonPath("$.items.length()").value(1));
         mvc.perform(as("operate", post(alert + "/acknowledge")))
-                .andExpect(jsonPath("$.code").value("alert-resolved"));
+                .andExpect(jsonPath("$.code").value("alert-not-found"));
     }
 
     @ParameterizedTest

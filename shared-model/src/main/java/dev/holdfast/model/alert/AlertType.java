@@ -12,7 +12,11 @@ public enum AlertType {
             Unit.PERCENT,
             "region-down",
             "At least this share of a region's enabled nodes is down."),
-    CLUSTER_DOWN(Severity.CRITICAL, 30, "cluster-down", "A cluster has no healthy primary, or no healthy node."),
+    CLUSTER_DOWN(
+            Severity.CRITICAL,
+            30,
+            "cluster-down",
+            "A cluster has no healthy primary or node, or too few standbys to commit."),
     REDUNDANCY_LOST(
             Severity.WARNING,
             60,

@@ -52,7 +52,6 @@ import org.springframework.web.bind.annotation.RestController;
 class AlertsController {
 
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "alert-not-found", "No such alert");
-    private static final ProblemType RESOLVED = ProblemType.of(409, "alert-resolved", "The alert has resolved");
     private static final int SCAN_BATCH = 500;
 
     /** @param comment shown to other operators */
@@ -126,12 +125,12 @@ class AlertsController {
         String caller = Caller.current().name();
         Optional<String> comment = Optional.ofNullable(body).flatMap(AcknowledgeRequest::comment);
         return writes.execute(request, comment, change -> {
-            Alert alert = require(change, id);
+            // Searching the history would hold the revision lock for too long.
+            Alert alert = change.resource(AlertResources.FIRING, id)
+                    .orElseThrow(() -> new ProblemException(
+                            NOT_FOUND,
+                            "Alert " + id + " is not firing; GET /api/v1/alerts lists the alerts that are."));
             request.preconditions().require("alert " + id, Optional.of(alert.version()));
-            alert.resolvedAt().ifPresent(at -> {
-                throw new ProblemException(
-                        RESOLVED, "Alert " + id + " resolved at " + at + ", and needs no acknowledgement.");
-            });
             String message = "%s acknowledged alert %d (%s)%s"
                     .formatted(
                             caller,

@@ -22,6 +22,9 @@ public final class AlertDecider {
     /** Longer than another replica needs to take over a cluster, list its backups and report. */
     static final Duration MISSING_SIGNAL_TIMEOUT = Duration.ofMinutes(3);
 
+    /** Makes the gradual recovery of a region one incident. It is limited, because the region's alert suppresses others. */
+    static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
+
     private AlertDecider() {}
 
     public static AlertDecision decide(AlertState state, Conditions conditions, AlertDecision.Timers before) {
@@ -52,10 +55,15 @@ public final class AlertDecider {
         List<AlertDecision.Resolution> resolve = new ArrayList<>();
         List<Alert> release = new ArrayList<>();
         for (Alert alert : state.firing()) {
-            if (!breached.containsKey(alert.key())) {
-                findResolution(alert.key(), state, conditions, before, timers)
-                        .ifPresent(reason -> resolve.add(new AlertDecision.Resolution(alert, reason)));
-            } else if (alert.releasedAt().isEmpty()
+            Optional<String> reason = breached.containsKey(alert.key())
+                    ? Optional.empty()
+                    : findResolution(alert.key(), state, conditions, before, timers);
+            boolean mayHold = breached.containsKey(alert.key())
+                    || conditions.undecidable().contains(alert.key());
+            if (reason.isPresent()) {
+                resolve.add(new AlertDecision.Resolution(alert, reason.get()));
+            } else if (mayHold
+                    && alert.releasedAt().isEmpty()
                     && state.silencesOf(alert.key()).isEmpty()) {
                 release.add(alert);
             }
@@ -93,7 +101,8 @@ public final class AlertDecider {
         }
         if (!conditions.undecidable().contains(key)) {
             Instant since = continueTimer(key, before.clearSince(), after.clearSince(), now);
-            return hasElapsed(since, RESOLVE_DELAY, now) ? Optional.of("the condition has ended") : Optional.empty();
+            Duration delay = conditions.recovering().contains(key) ? RECOVERY_TIMEOUT : RESOLVE_DELAY;
+            return hasElapsed(since, delay, now) ? Optional.of("the condition has ended") : Optional.empty();
         }
         if (!conditions.reporterIsLive()) {
             return Optional.empty();

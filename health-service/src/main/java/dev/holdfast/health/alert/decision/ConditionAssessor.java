@@ -6,6 +6,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
@@ -13,6 +14,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,7 @@ public final class ConditionAssessor {
             AlertType.VERIFICATION_FAILED,
             AlertType.DRILL_OBJECTIVE_MISSED);
 
-    /** A region's alert continues above this share of down nodes, so that a gradual recovery is one incident. */
+    /** A region with a larger share of down nodes has not finished recovering. */
     private static final int RECOVERED_PERCENT = 10;
 
     private static final AlertKey NO_QUORUM = new AlertKey(AlertType.NO_OBSERVER_QUORUM, Map.of());
@@ -49,6 +51,7 @@ public final class ConditionAssessor {
     private final Map<String, Node> nodes = new HashMap<>();
     private final List<Signal> signals = new ArrayList<>();
     private final Map<AlertKey, Set<AlertKey>> causes = new HashMap<>();
+    private final Set<AlertKey> recovering = new HashSet<>();
 
     private ConditionAssessor(ClusterState cluster, AlertState alerts) {
         this.cluster = cluster;
@@ -81,7 +84,12 @@ public final class ConditionAssessor {
                 .map(Alert::key)
                 .filter(key -> REPORTED.contains(key.rule()) && !known.contains(key) && assessor.exists(key.labels()))
                 .collect(Collectors.toSet());
-        return new Conditions(assessor.signals, assessor.causes, undecidable, liveServices.contains(FAILOVER_SERVICE));
+        return new Conditions(
+                assessor.signals,
+                assessor.causes,
+                undecidable,
+                assessor.recovering,
+                liveServices.contains(FAILOVER_SERVICE));
     }
 
     private void assessRegions() {
@@ -93,17 +101,17 @@ public final class ConditionAssessor {
                 down.merge(node.region(), isDown(snapshot, node) ? 1 : 0, Integer::sum);
             }
         }
-        long threshold = alerts.rule(AlertType.REGION_DOWN).threshold();
         total.forEach((region, count) -> {
             AlertKey key = regionDown(region);
             int failed = down.getOrDefault(region, 0);
             long percent = 100L * failed / count;
-            boolean recovering = percent > RECOVERED_PERCENT
-                    && alerts.firing().stream().anyMatch(alert -> alert.key().equals(key));
+            if (percent > RECOVERED_PERCENT) {
+                recovering.add(key);
+            }
             signals.add(new Signal(
                     key.rule(),
                     key.labels(),
-                    recovering ? Math.max(percent, threshold) : percent,
+                    percent,
                     "%d of %d nodes in region %s are down.".formatted(failed, count, region)));
         });
     }
@@ -126,18 +134,11 @@ public final class ConditionAssessor {
         causes.put(
                 new AlertKey(AlertType.FAILOVER_NOT_READY, labels),
                 union(regions, Set.of(blocked, clusterDown, NO_QUORUM)));
+        // A cluster that spans regions is meant to survive the loss of one, so its outage is a separate incident.
+        boolean singleRegion = monitored.stream().map(Node::region).distinct().count() == 1;
+        findOutage(snapshot, down).ifPresent(summary -> add(clusterDown, summary, singleRegion ? regions : Set.of()));
         if (down.isEmpty()) {
             return;
-        }
-        if (snapshot.unavailable()) {
-            // A cluster that spans regions is meant to survive the loss of one, so its outage is a separate incident.
-            boolean singleRegion =
-                    monitored.stream().map(Node::region).distinct().count() == 1;
-            add(
-                    clusterDown,
-                    "Cluster %s cannot serve requests; %d of its %d nodes are down."
-                            .formatted(id, down.size(), monitored.size()),
-                    singleRegion ? regions : Set.of());
         }
         findLostRedundancy(snapshot, monitored)
                 .ifPresent(summary -> add(
@@ -148,6 +149,28 @@ public final class ConditionAssessor {
                     "Node %s of cluster %s is down.".formatted(node.id(), id),
                     Set.of(regionDown(node.region()), clusterDown));
         }
+    }
+
+    private Optional<String> findOutage(ClusterSnapshot snapshot, List<Node> down) {
+        ClusterId id = snapshot.cluster().id();
+        AlertKey key = new AlertKey(AlertType.CLUSTER_DOWN, Signal.labelsOf(id));
+        // Disabling every node starts no alert, but disabling the failed ones does not end the outage.
+        if (snapshot.unavailable()
+                && (!down.isEmpty() || alerts.firing().stream().map(Alert::key).anyMatch(key::equals))) {
+            return Optional.of("Cluster %s cannot serve requests; %d of its %d nodes are down."
+                    .formatted(id, down.size(), snapshot.nodes().size()));
+        }
+        SyncQuorum quorum = snapshot.primary()
+                .map(primary -> primary.record().primaryState().desired())
+                .orElse(SyncQuorum.NONE);
+        long available = quorum.standbys().stream()
+                .filter(standby ->
+                        snapshot.healthOf(standby).map(NodeHealth::routable).orElse(true))
+                .count();
+        return available < quorum.required()
+                ? Optional.of("Commits in cluster %s need %d synchronous standbys, and %d are healthy."
+                        .formatted(id, quorum.required(), available))
+                : Optional.empty();
     }
 
     private static Optional<String> findLostRedundancy(ClusterSnapshot snapshot, List<Node> monitored) {

@@ -31,7 +31,8 @@ public final class AlertDelivery implements Reconciler<String> {
     /** Checking for a new revision does not query the store. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private static final int MAX_BATCH = 500;
+    /** Keeps a request below the usual body limits, and a chat message readable. */
+    private static final int MAX_BATCH = 20;
 
     private record Change(Revision revision, Alert alert) {}
 
@@ -126,7 +127,9 @@ public final class AlertDelivery implements Reconciler<String> {
         return store.read(view -> {
             AlertState state = AlertResources.read(view);
             List<Change> changes = new ArrayList<>();
-            List<Alert> resolved = AlertResources.resolvedAfter(view, start.value(), Integer.MAX_VALUE);
+            long resolvedAfter =
+                    Math.max(start.value(), view.cursor(registrationName(name)).value());
+            List<Alert> resolved = AlertResources.resolvedAfter(view, resolvedAfter, Integer.MAX_VALUE);
             Stream.concat(state.firing().stream(), resolved.stream())
                     .forEach(alert -> alert.releasedAt().ifPresent(released -> {
                         if (released.isAfter(start)) {
@@ -141,14 +144,17 @@ public final class AlertDelivery implements Reconciler<String> {
         });
     }
 
-    /** A new receiver gets the alerts that are firing, and none that resolved before the oldest of those fired. */
-    private Revision register(String name, ReconcileContext context) {
-        Revision start = store.read(view -> view.resources(AlertResources.FIRING).stream()
-                .map(alert -> new Revision(alert.id() - 1))
-                .min(Comparator.naturalOrder())
-                .orElse(view.revision()));
-        advanceCursor(name, start, context);
-        return start;
+    /** Starts a new receiver at the oldest firing alert, and records that it has no use for earlier resolutions. */
+    private static Revision register(String name, ReconcileContext context) {
+        return context.changeStore(change -> {
+            Revision start = change.resources(AlertResources.FIRING).stream()
+                    .map(alert -> new Revision(alert.id() - 1))
+                    .min(Comparator.naturalOrder())
+                    .orElse(change.revision());
+            change.advanceCursor(cursorName(name), start);
+            change.advanceCursor(registrationName(name), change.revision());
+            return start;
+        });
     }
 
     private static void advanceCursor(String name, Revision to, ReconcileContext context) {
@@ -160,5 +166,9 @@ public final class AlertDelivery implements Reconciler<String> {
 
     private static String cursorName(String receiver) {
         return "alerts-" + receiver;
+    }
+
+    private static String registrationName(String receiver) {
+        return cursorName(receiver) + "/registered";
     }
 }

@@ -4,15 +4,12 @@ import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.health.alert.state.AlertSettings;
 import dev.holdfast.health.alert.state.AlertView;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Builds the request bodies of webhooks. */
 final class Notifications {
-
-    private static final int MAX_SLACK_LINES = 20;
 
     private Notifications() {}
 
@@ -28,17 +25,11 @@ final class Notifications {
                         .toList());
     }
 
-    /** Returns one message with a line for each change. If there are many, it lists the critical ones. */
+    /** Returns one message with a line for each change. */
     static Map<String, String> slack(List<Alert> changes, AlertSettings settings) {
-        List<String> lines = new ArrayList<>();
-        changes.stream()
-                .sorted(Comparator.comparing(Alert::severity).reversed())
-                .limit(MAX_SLACK_LINES)
-                .forEach(alert -> lines.add(slackLine(alert, settings)));
-        if (changes.size() > MAX_SLACK_LINES) {
-            lines.add("<%s|%d more>".formatted(settings.consoleUrl(), changes.size() - MAX_SLACK_LINES));
-        }
-        return Map.of("text", String.join("\n", lines));
+        return Map.of(
+                "text",
+                changes.stream().map(alert -> slackLine(alert, settings)).collect(Collectors.joining("\n")));
     }
 
     private static String slackLine(Alert alert, AlertSettings settings) {

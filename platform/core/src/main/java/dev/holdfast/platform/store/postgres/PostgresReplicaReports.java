@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.core.JacksonException;
 
-/** Stores replica reports in an unlogged table, so that they produce no WAL. */
+/** Stores the time of a report in a logged table, and its signals, which can be large, in an unlogged one. */
 final class PostgresReplicaReports implements ReplicaReports {
 
     /** Symmetric, so that a report expires even if the store's clock was set back. */
@@ -30,11 +30,14 @@ final class PostgresReplicaReports implements ReplicaReports {
         String document = ColumnCodec.write(report);
         transactions.write(() -> {
             jdbc.sql("""
-                    INSERT INTO replica_report (replica, document, reported_at)
-                    VALUES (:replica, :document, clock_timestamp())
-                    ON CONFLICT (replica) DO UPDATE SET document = excluded.document, reported_at = excluded.reported_at""").param("replica", replica).param("document", document).update();
-            return jdbc.sql("DELETE FROM replica_report WHERE replica IN (SELECT replica FROM replica_report WHERE NOT "
-                            + IS_CURRENT + " FOR UPDATE SKIP LOCKED)")
+                    WITH seen AS (
+                        INSERT INTO replica (id, reported_at) VALUES (:replica, clock_timestamp())
+                        ON CONFLICT (id) DO UPDATE SET reported_at = excluded.reported_at
+                        RETURNING id)
+                    INSERT INTO replica_report (replica_id, document) SELECT id, :document FROM seen
+                    ON CONFLICT (replica_id) DO UPDATE SET document = excluded.document""").param("replica", replica).param("document", document).update();
+            return jdbc.sql("DELETE FROM replica WHERE id IN (SELECT id FROM replica WHERE NOT " + IS_CURRENT
+                            + " FOR UPDATE SKIP LOCKED)")
                     .update();
         });
     }
@@ -42,8 +45,8 @@ final class PostgresReplicaReports implements ReplicaReports {
     @Override
     public List<Report> current() {
         return transactions
-                .read(() -> jdbc.sql(
-                                "SELECT document FROM replica_report WHERE " + IS_CURRENT + " ORDER BY reported_at")
+                .read(() -> jdbc.sql("SELECT document FROM replica_report JOIN replica ON id = replica_id WHERE "
+                                + IS_CURRENT + " ORDER BY reported_at")
                         .query((row, _) -> row.getString("document"))
                         .list())
                 .stream()

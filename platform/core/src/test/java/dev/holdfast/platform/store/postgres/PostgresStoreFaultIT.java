@@ -13,6 +13,7 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.io.BufferedReader;
 import java.time.Duration;
@@ -86,6 +87,28 @@ class PostgresStoreFaultIT extends StoreFaultTestBase {
                     .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
                     .until(() -> declareRegion(store, "south").isAfter(before));
             assertThat(awaitRevisionAfter(store, before)).isGreaterThan(before);
+        }
+    }
+
+    /** PostgreSQL 15 does not wait for synchronous standbys in a commit that changes only unlogged tables. */
+    @Test
+    void replicaReportFailsWhileCommitsWaitForStandby() throws Exception {
+        PostgresForTests.Database database = new PostgresForTests.Database(
+                "jdbc:postgresql://" + server.address() + "/postgres?socketTimeout=3", "postgres", "unused");
+        ReplicaReports.Report report = new ReplicaReports.Report("health-service", List.of());
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database)) {
+            opened.reports().publish("one", report);
+            opened.reports().publish("one", report);
+            assertThat(opened.reports().current()).containsExactly(report);
+            server.stop();
+            server.configure("synchronous_standby_names = 'absent'");
+            server.start();
+            await().atMost(RECOVERY_TIMEOUT)
+                    .ignoreExceptions()
+                    .until(() -> opened.reports().current().size() == 1);
+
+            assertThatThrownBy(() -> opened.reports().publish("one", report))
+                    .isInstanceOf(StoreUnavailableException.class);
         }
     }
 

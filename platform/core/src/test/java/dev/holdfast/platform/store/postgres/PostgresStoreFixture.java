@@ -4,6 +4,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
+import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StoreRetention;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
@@ -81,6 +82,10 @@ public final class PostgresStoreFixture implements AutoCloseable {
 
     public NodeHeartbeats heartbeats() {
         return context.getBean(NodeHeartbeats.class);
+    }
+
+    ReplicaReports reports() {
+        return context.getBean(ReplicaReports.class);
     }
 
     public StoreRetention retention() {
