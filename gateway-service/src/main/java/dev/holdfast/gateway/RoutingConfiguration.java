@@ -135,7 +135,8 @@ class RoutingConfiguration {
             SnapshotFile file,
             RoutingTableUpdater updater,
             TcpProxy tcp,
-            SnapshotWriter snapshotWriter) {
+            SnapshotWriter snapshotWriter,
+            MeterRegistry meters) {
         ClusterState start = updater.startFrom(file.read());
         tcp.accept(start);
         String id = environment.getProperty("HOSTNAME", "gateway-service") + "-" + UUID.randomUUID();
@@ -146,6 +147,10 @@ class RoutingConfiguration {
         feed.onChange(tcp);
         feed.onChange(updater);
         feed.onChange(snapshotWriter::submit);
+        Gauge.builder("holdfast.gateway.feed.connected", () -> feed.isConnected() ? 1 : 0)
+                .description("1 while the gateway follows the routing feed of a control service that reaches the"
+                        + " store, otherwise 0")
+                .register(meters);
         return feed;
     }
 

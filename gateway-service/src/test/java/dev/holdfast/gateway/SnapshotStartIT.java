@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,8 +38,15 @@ class SnapshotStartIT {
                 }
                 assertThat(two.requestCount()).isZero();
                 assertThat(after.isStoreReachable()).isFalse();
+                Gauge connected = after.process()
+                        .shared()
+                        .getBean(MeterRegistry.class)
+                        .get("holdfast.gateway.feed.connected")
+                        .gauge();
+                assertThat(connected.value()).isZero();
                 store.endOutage();
                 await().until(after::isStoreReachable);
+                assertThat(connected.value()).isOne();
                 after.removeNode(one);
                 assertThat(after.activity().nodeView(new NodeId("node-1")).inTable())
                         .isFalse();

@@ -6,13 +6,18 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.CacheSettings;
 import dev.holdfast.model.traffic.NodeProtocol;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -71,6 +76,29 @@ class StreamingIT {
             }
         }
         await().until(() -> gateway.outstanding(List.of(NODE)) == 0);
+    }
+
+    @Test
+    void latencyMetricExcludesTheResponseBody() {
+        declare(false);
+        NODE.setBehavior((request, response) ->
+                response.sse().sendString(Flux.just("data: event\n\n").concatWith(Flux.never())));
+        Search latency = gateway.process().shared().getBean(MeterRegistry.class).find("holdfast.gateway.latency");
+        DoubleSupplier recordedNanos = () -> latency.timers().stream()
+                .mapToDouble(timer -> timer.totalTime(TimeUnit.NANOSECONDS))
+                .sum();
+        double before = recordedNanos.getAsDouble();
+        long sentAt = System.nanoTime();
+        long firstEventNanos;
+        try (RawClient client = sendGet("/events")) {
+            client.readUntil("event\n\n");
+            firstEventNanos = System.nanoTime() - sentAt;
+            // Keeps the body open for longer than the response headers took.
+            await().until(() -> System.nanoTime() - sentAt > 2 * firstEventNanos);
+        }
+
+        await().until(() -> recordedNanos.getAsDouble() > before);
+        assertThat(recordedNanos.getAsDouble() - before).isLessThan((double) firstEventNanos);
     }
 
     @ParameterizedTest

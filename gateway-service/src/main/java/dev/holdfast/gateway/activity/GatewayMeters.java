@@ -6,9 +6,11 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /** Data plane metrics. See {@code docs/reference/metrics.md}. */
 public final class GatewayMeters {
@@ -16,10 +18,17 @@ public final class GatewayMeters {
     /** Node tag for a request that reached no node, because none was available or the client disconnected first. */
     private static final String NO_NODE = "none";
 
+    private static final Duration[] LATENCY_BUCKETS = LongStream.of(
+                    1, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000)
+            .mapToObj(Duration::ofMillis)
+            .toArray(Duration[]::new);
+
     private final MeterRegistry registry;
 
     // Cached, because a registry lookup builds and hashes the tags, which is too slow for every request.
     private final Map<RequestKey, Timer> requests = new ConcurrentHashMap<>();
+
+    private final Map<ClusterId, Timer> latencies = new ConcurrentHashMap<>();
 
     private final Map<RejectionKey, Counter> rejections = new ConcurrentHashMap<>();
 
@@ -56,6 +65,23 @@ public final class GatewayMeters {
                 .register(registry);
     }
 
+    /** Records how long a client waited for the response headers. */
+    public void recordLatency(ClusterId cluster, long nanos) {
+        Timer cached = latencies.get(cluster);
+        Timer timer = cached != null ? cached : latencies.computeIfAbsent(cluster, this::registerLatencyTimer);
+        timer.record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Has no node tag, which would multiply the buckets by the number of nodes. */
+    private Timer registerLatencyTimer(ClusterId cluster) {
+        return Timer.builder("holdfast.gateway.latency")
+                .description("Time from the end of a client's request to a node's response headers, including"
+                        + " retries. A histogram with buckets from 1 ms to 30 s")
+                .tag("cluster", cluster.value())
+                .serviceLevelObjectives(LATENCY_BUCKETS)
+                .register(registry);
+    }
+
     /** Removes the meters of a deleted node, so that they do not accumulate. */
     public void remove(NodeId node) {
         requests.keySet().removeIf(key -> key.node().equals(node.value()));
@@ -65,6 +91,7 @@ public final class GatewayMeters {
     /** Removes the meters of a deleted cluster. */
     public void remove(ClusterId cluster) {
         requests.keySet().removeIf(key -> key.cluster().equals(cluster));
+        latencies.remove(cluster);
         rejections.keySet().removeIf(rejection -> rejection.cluster().equals(cluster));
         remove("cluster", cluster.value());
     }

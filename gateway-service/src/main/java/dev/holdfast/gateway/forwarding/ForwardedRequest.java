@@ -94,6 +94,7 @@ public final class ForwardedRequest {
     private volatile AttemptedNodes attemptedNodes = AttemptedNodes.NONE;
     private volatile @Nullable Attempt currentAttempt;
     private volatile boolean responded;
+    private volatile long latencyNanos;
     private volatile boolean rejected;
     private volatile boolean hedged;
 
@@ -323,7 +324,14 @@ public final class ForwardedRequest {
     /** Selects the attempt whose response the client receives. */
     synchronized void selectResponse(Attempt attempt) {
         currentAttempt = attempt;
+        long waitStart = waitStart();
+        latencyNanos = nanoClock.getAsLong() - waitStart;
         responded = true;
+    }
+
+    /** Returns how long the client waited for the selected response, excluding the time to upload its body. */
+    long latencyNanos() {
+        return latencyNanos;
     }
 
     /** Records that the request was rejected by a limit. */

@@ -78,6 +78,7 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         long nanos = nanoClock.getAsLong() - request.startedAt();
         if (last != null && request.hasResponse()) {
             meters.recordRequest(request.cluster().id(), last.target().id(), outcomeTag(last, signal), nanos);
+            meters.recordLatency(request.cluster().id(), request.latencyNanos());
         } else {
             meters.recordRequest(request.cluster().id(), outcomeWithoutResponse(request, signal), nanos);
         }

@@ -30,6 +30,17 @@ class GatewayMetersTest {
     }
 
     @Test
+    void removesLatencyHistogramOfDeletedClusterAndRestartsCountingWhenItReturns() {
+        meters.recordLatency(SHOP, 1);
+
+        meters.remove(SHOP);
+        assertThat(registry.getMeters()).isEmpty();
+
+        meters.recordLatency(SHOP, 1);
+        assertThat(registry.get("holdfast.gateway.latency").timer().count()).isEqualTo(1);
+    }
+
+    @Test
     void removesMetersOfDeletedNodeAndRestartsCountingWhenItReturns() {
         NodeId node = new NodeId("node-1");
         meters.recordRequest(SHOP, node, "2xx", 1);

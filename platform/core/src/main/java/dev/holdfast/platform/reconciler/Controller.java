@@ -75,6 +75,12 @@ public final class Controller<K> implements SmartLifecycle {
                 .description("Keys that this replica reconciles")
                 .tag("controller", options.name())
                 .register(runtime.meters());
+        Gauge.builder(
+                        "holdfast.controller.keys.stuck",
+                        () -> slots.values().stream().filter(Slot::isStuck).count())
+                .description("Keys whose current reconciliation has run for 30 s or longer")
+                .tag("controller", options.name())
+                .register(runtime.meters());
     }
 
     /** Reconciles the key as soon as possible, unless it is backing off. An unknown key refreshes the list of keys. */
@@ -318,9 +324,12 @@ public final class Controller<K> implements SmartLifecycle {
                     && leaseName.map(name -> leases.find(name).isPresent()).orElse(true);
         }
 
+        boolean isStuck() {
+            return running && nanoTime() - startedAt >= STUCK_AFTER.toNanos();
+        }
+
         boolean claimsLease() {
-            long now = nanoTime();
-            return running ? now - startedAt < STUCK_AFTER.toNanos() : exists && now - suspendedUntil >= 0;
+            return running ? !isStuck() : exists && nanoTime() - suspendedUntil >= 0;
         }
 
         Optional<Duration> run() {

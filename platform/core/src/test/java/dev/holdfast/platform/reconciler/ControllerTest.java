@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -66,6 +67,24 @@ class ControllerTest {
 
         assertThat(healthy.controller.owns("a")).isTrue();
         assertThat(broken.released).containsExactly("a");
+    }
+
+    @Test
+    void reportsKeyAsStuckUntilItsReconciliationReturns() {
+        Replica replica = new Replica("one", "a");
+        Gauge stuck = replica.meters.get("holdfast.controller.keys.stuck").gauge();
+        List<Double> readings = new ArrayList<>();
+        replica.action = (_, _) -> {
+            nanos.addAndGet(Duration.ofSeconds(29).toNanos());
+            readings.add(stuck.value());
+            nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+            readings.add(stuck.value());
+        };
+
+        step(1, replica);
+
+        assertThat(readings).containsExactly(0.0, 1.0);
+        assertThat(stuck.value()).isZero();
     }
 
     @Test
