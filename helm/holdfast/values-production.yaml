@@ -66,3 +66,7 @@ networkPolicy:
 
 serviceMonitor:
   enabled: true
+prometheusRule:
+  enabled: true
+grafanaDashboards:
+  enabled: true

@@ -210,6 +210,28 @@ serviceMonitor:
   interval: 15s
   labels: {}
 
+# Alerting rules for Prometheus; see docs/guides/monitoring.md. Needs serviceMonitor.
+prometheusRule:
+  enabled: false
+  # Labels of the PrometheusRule, to match the ruleSelector of your Prometheus.
+  labels: {}
+  # Labels to add to every alert, such as {team: platform}.
+  alertLabels: {}
+  # The names of alerts to omit, such as HoldfastLatencyHigh.
+  disabledAlerts: []
+  # Where you publish the files of docs/runbooks. If empty, runbook_url is a path in the repository.
+  runbookBaseUrl: ""
+
+# A ConfigMap with the dashboards, for Grafana's sidecar. They show every release, so enable this in only one.
+grafanaDashboards:
+  enabled: false
+  # A namespace that the sidecar watches. Defaults to the release's namespace.
+  namespace: ""
+  # The label that the sidecar looks for.
+  labels: {grafana_dashboard: "1"}
+  # Such as the sidecar's folder annotation.
+  annotations: {}
+
 # Optional uses of the Kubernetes API. Each adds only the permissions that it needs.
 kubernetes:
   # The name of a ConfigMap that the services read through the API at startup. With it, they cannot start while the

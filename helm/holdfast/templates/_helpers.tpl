@@ -42,6 +42,11 @@ http://{{ include "holdfast.fullname" . }}-control.{{ .Release.Namespace }}.svc:
 http://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get (include "holdfast.ports" . | fromYaml) .component }}
 {{- end }}
 
+{{/* The value of the `installation` label of all series, which separates releases that share a Prometheus. */}}
+{{- define "holdfast.installation" -}}
+{{ .Release.Namespace }}/{{ .Release.Name }}
+{{- end }}
+
 {{- define "holdfast.authSecret" -}}
 {{ .Values.auth.existingSecret | default (print (include "holdfast.fullname" .) "-auth") }}
 {{- end }}

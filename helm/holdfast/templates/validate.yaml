@@ -81,6 +81,9 @@
 {{- if ne (empty .Values.store.external.url) (empty .Values.store.external.existingSecret) }}
   {{- fail "store.external.url and store.external.existingSecret must be set together" }}
 {{- end }}
+{{- if and .Values.prometheusRule.enabled (not .Values.serviceMonitor.enabled) }}
+  {{- fail "prometheusRule.enabled requires serviceMonitor.enabled, which sets the labels that the rules select" }}
+{{- end }}
 {{- range $name, $ingress := .Values.ingress }}
   {{- if and $ingress.enabled (not $ingress.hosts) }}
     {{- fail (printf "ingress.%s.hosts must list at least one host when the Ingress is enabled" $name) }}

@@ -83,7 +83,8 @@ class HelmInstallIT {
     @Order(3)
     void apiServerAcceptsTheProductionValues() throws Exception {
         shell.run("helm template production helm/holdfast -f helm/holdfast/values-production.yaml --skip-tests"
-                + " --set serviceMonitor.enabled=false,ingress.traffic.enabled=true,ingress.traffic.hosts={shop.example}"
+                + " --set serviceMonitor.enabled=false,prometheusRule.enabled=false"
+                + " --set ingress.traffic.enabled=true,ingress.traffic.hosts={shop.example}"
                 + " --set kubernetes.region=default,kubernetes.deployments=true,kubernetes.publication=true"
                 + " --set kubernetes.configMapImport=settings"
                 + " | kubectl create --dry-run=server --validate=strict --warnings-as-errors -f -");

@@ -24,6 +24,8 @@ class HelmValuesIT {
     private static final Shell SHELL = new Shell(Map.of());
     private static final String TEMPLATE = "helm template holdfast helm/holdfast --set image.registry=example"
             + " -f testing/end-to-end/src/test/resources/helm/values.yaml ";
+    private static final String RULES = TEMPLATE
+            + "--set serviceMonitor.enabled=true,prometheusRule.enabled=true --show-only templates/prometheusrule.yaml ";
 
     @BeforeAll
     static void requireHelm() throws Exception {
@@ -44,6 +46,8 @@ class HelmValuesIT {
             store.external.url=postgres://store/holdfast                 | store.external.url
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
             ingress.control.enabled=true                                 | ingress.control.hosts
+            prometheusRule.enabled=true                                  | serviceMonitor.enabled
+            prometheusRule.runbookBaseUrl=docs                           | prometheusRule.runbookBaseUrl
             kubernetes.region=west                                       | kubernetes.region
             clusters.Shop.protocol=HTTP1                                 | Shop
             clusters.db.protocol=HTTP1                                   | clusters.db
@@ -142,6 +146,41 @@ class HelmValuesIT {
         assertThat(SHELL.attempt(plan + " --set 'drPlans.lost.steps[0].http.authorization=secret'")
                         .errors())
                 .contains("drPlans.lost.steps[0].http.authorization");
+    }
+
+    @Test
+    void restrictsEveryRuleSelectorToTheRelease() throws Exception {
+        String rules = SHELL.run(RULES + "--namespace shop");
+
+        assertThat(rules)
+                .contains("up{installation=\"shop/holdfast\", job=", "namespace: shop", "{{ $labels.job }}")
+                .doesNotContainPattern("\\w\\{(?!installation=\"shop/holdfast\")")
+                .contains("runbook_url: docs/runbooks/process-down.md");
+        assertThat(SHELL.run(RULES + "--namespace shop --show-only templates/servicemonitor.yaml"))
+                .contains("targetLabel: installation, replacement: \"shop/holdfast\"");
+    }
+
+    @Test
+    void customizesTheRules() throws Exception {
+        assertThat(SHELL.run(RULES + "--set prometheusRule.alertLabels.team=platform"
+                        + ",prometheusRule.runbookBaseUrl=https://example.com/runbooks/"
+                        + " --set 'prometheusRule.disabledAlerts={HoldfastLatencyHigh}'"))
+                .containsIgnoringWhitespaces("severity: critical team: platform")
+                .contains("HoldfastErrorRatioHigh", "runbook_url: https://example.com/runbooks/process-down.md")
+                .doesNotContain("HoldfastLatencyHigh");
+        assertThat(SHELL.attempt(RULES + "--set 'prometheusRule.disabledAlerts={HoldfastTypo}'")
+                        .errors())
+                .contains("prometheusRule.disabledAlerts", "HoldfastTypo");
+    }
+
+    @Test
+    void packagesTheDashboardsUnchanged() throws Exception {
+        Path overview = RunningQuickstart.home().resolve("helm/holdfast/files/dashboards/holdfast-overview.json");
+
+        assertThat(SHELL.run(TEMPLATE + "--set grafanaDashboards.enabled=true,grafanaDashboards.namespace=grafana"
+                        + " --show-only templates/dashboards.yaml"))
+                .contains("grafana_dashboard: \"1\"", "namespace: \"grafana\"", "holdfast-traffic.json:")
+                .containsIgnoringWhitespaces(Files.readString(overview));
     }
 
     @Test

@@ -1,0 +1,37 @@
+{{- if .Values.prometheusRule.enabled }}
+{{- $values := .Values.prometheusRule }}
+{{- $matcher := printf "${1}{installation=%q, " (include "holdfast.installation" .) }}
+{{- $unknown := $values.disabledAlerts | default list }}
+{{- $groups := list }}
+{{- range (.Files.Get "files/prometheus-rules.yaml" | fromYaml).groups }}
+  {{- $rules := list }}
+  {{- range .rules }}
+    {{- $unknown = without $unknown .alert }}
+    {{- if not (has .alert $values.disabledAlerts) }}
+      {{- $_ := set . "expr" (regexReplaceAll `(\w)\{` .expr $matcher) }}
+      {{- /* An AlertmanagerConfig matches only alerts that have its namespace, which aggregations drop. */}}
+      {{- $_ := set . "labels" (merge dict ($values.alertLabels | default dict) .labels (dict "namespace" $.Release.Namespace)) }}
+      {{- if $values.runbookBaseUrl }}
+        {{- $_ := set .annotations "runbook_url" (printf "%s/%s" (trimSuffix "/" $values.runbookBaseUrl) (base .annotations.runbook_url)) }}
+      {{- end }}
+      {{- $rules = append $rules . }}
+    {{- end }}
+  {{- end }}
+  {{- if $rules }}
+    {{- $groups = append $groups (dict "name" .name "rules" $rules) }}
+  {{- end }}
+{{- end }}
+{{- with $unknown }}
+  {{- fail (printf "prometheusRule.disabledAlerts must list alerts of files/prometheus-rules.yaml (got %v)" .) }}
+{{- end }}
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  {{- include "holdfast.metadata" (dict "root" . "component" "rules") | nindent 2 }}
+    {{- with $values.labels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  groups:
+    {{- toYaml $groups | nindent 4 }}
+{{- end }}
