@@ -1,6 +1,8 @@
 # Holdfast on one Docker engine, with two sample HTTP nodes and a three-node PostgreSQL cluster.
 #   docker compose up --wait
 #   docker compose exec region cat /etc/holdfast/secrets/admin-token
+# With Prometheus, Alertmanager and Grafana:
+#   COMPOSE_PROFILES=monitoring docker compose up --wait
 # See docs/getting-started/compose.md.
 name: holdfast
 
@@ -11,7 +13,7 @@ x-base-images: &base-images
   POSTGRES_IMAGE:
 
 x-container: &container
-  # All images are built locally.
+  # Holdfast's images are built locally.
   pull_policy: never
   restart: unless-stopped
   read_only: true
@@ -62,12 +64,19 @@ x-web: &web
   depends_on:
     secrets: {condition: service_completed_successfully}
 
+x-monitoring: &monitoring
+  <<: *container
+  profiles: [monitoring]
+  pull_policy: missing
+  mem_limit: 1g
+
 services:
   secrets:
     <<: *container
     image: holdfast/node-agent:dev
     build: {context: ., target: node-agent, args: *base-images}
     # The gateway and the database nodes each get a volume with the token hashes and only their own secret.
+    # Prometheus gets only its token, and runs as another user.
     command:
       - sh
       - -ec
@@ -76,12 +85,14 @@ services:
         cd /etc/holdfast/secrets
         install -C -m 600 -- *-sha256 gateway-token ../gateway-secrets
         install -C -m 600 -- *-sha256 postgres-password ../database-secrets
+        install -C -m 644 -- metrics-token ../prometheus-secrets
     restart: "no"
     network_mode: none
     volumes:
       - secrets:/etc/holdfast/secrets
       - gateway-secrets:/etc/holdfast/gateway-secrets
       - database-secrets:/etc/holdfast/database-secrets
+      - prometheus-secrets:/etc/holdfast/prometheus-secrets
 
   store:
     <<: *database
@@ -203,6 +214,46 @@ services:
     <<: *web
     command: web-2 b 8080
 
+  prometheus:
+    <<: *monitoring
+    image: prom/prometheus:v3.5.0
+    command: [--config.file=/etc/holdfast/prometheus.yaml, --storage.tsdb.path=/prometheus]
+    volumes:
+      - ./deploy/compose/monitoring/prometheus.yaml:/etc/holdfast/prometheus.yaml:ro,z
+      - ./helm/holdfast/files/prometheus-rules.yaml:/etc/holdfast/prometheus-rules.yaml:ro,z
+      - prometheus-secrets:/etc/holdfast/secrets:ro
+      - prometheus:/prometheus
+    ports: ["127.0.0.1:${HOLDFAST_PROMETHEUS_PORT:-9090}:9090"]
+    depends_on:
+      secrets: {condition: service_completed_successfully}
+
+  alertmanager:
+    <<: *monitoring
+    image: prom/alertmanager:v0.28.1
+    command: [--config.file=/etc/holdfast/alertmanager.yaml, --storage.path=/alertmanager, --cluster.listen-address=]
+    volumes:
+      - ./deploy/compose/monitoring/alertmanager.yaml:/etc/holdfast/alertmanager.yaml:ro,z
+      - alertmanager:/alertmanager
+    ports: ["127.0.0.1:${HOLDFAST_ALERTMANAGER_PORT:-9093}:9093"]
+
+  grafana:
+    <<: *monitoring
+    image: grafana/grafana:12.1.0
+    # Everyone is a viewer, and there is no account with a default password.
+    environment:
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/holdfast/dashboards/holdfast-overview.json
+      GF_ANALYTICS_REPORTING_ENABLED: "false"
+      GF_PLUGINS_PREINSTALL_DISABLED: "true"
+    volumes:
+      - ./deploy/compose/monitoring/grafana-datasources.yaml:/etc/grafana/provisioning/datasources/holdfast.yaml:ro,z
+      - ./deploy/compose/monitoring/grafana-dashboards.yaml:/etc/grafana/provisioning/dashboards/holdfast.yaml:ro,z
+      - ./helm/holdfast/files/dashboards:/etc/holdfast/dashboards:ro,z
+      - grafana:/var/lib/grafana
+    ports: ["127.0.0.1:${HOLDFAST_GRAFANA_PORT:-3000}:3000"]
+
 networks:
   store:
 
@@ -210,9 +261,13 @@ volumes:
   secrets:
   gateway-secrets:
   database-secrets:
+  prometheus-secrets:
   store:
   gateway:
   db-1:
   db-2:
   db-3:
   backups:
+  prometheus:
+  alertmanager:
+  grafana:

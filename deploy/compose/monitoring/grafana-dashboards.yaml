@@ -1,0 +1,7 @@
+apiVersion: 1
+providers:
+  - name: holdfast
+    folder: Holdfast
+    type: file
+    options:
+      path: /etc/holdfast/dashboards

@@ -1,0 +1,28 @@
+# Prometheus for the monitoring profile of docker-compose.yml. See docs/guides/monitoring.md.
+global:
+  scrape_interval: 15s
+  evaluation_interval: 15s
+
+rule_files: [prometheus-rules.yaml]
+
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ["alertmanager:9093"]
+
+scrape_configs:
+  - job_name: holdfast
+    metrics_path: /actuator/prometheus
+    authorization:
+      credentials_file: /etc/holdfast/secrets/metrics-token
+    static_configs:
+      - targets: ["gateway:9000"]
+        labels: {job: holdfast-gateway, installation: compose}
+      - targets: ["region:9101"]
+        labels: {job: holdfast-region, installation: compose}
+      - targets: ["health:9201"]
+        labels: {job: holdfast-health, installation: compose}
+      - targets: ["failover:9301"]
+        labels: {job: holdfast-failover, installation: compose}
+      - targets: ["db-1:9401", "db-2:9401", "db-3:9401"]
+        labels: {job: holdfast-agent, installation: compose}
