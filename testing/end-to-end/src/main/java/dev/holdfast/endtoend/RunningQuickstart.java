@@ -238,6 +238,10 @@ public final class RunningQuickstart implements AutoCloseable {
         return new ControlApi(ready.group("control"), token());
     }
 
+    Ports ports() {
+        return ports;
+    }
+
     Process launcher() {
         return launcher;
     }
