@@ -121,6 +121,8 @@ services:
     environment:
       HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
       HOLDFAST_STORE_PASSWORD: $${store-password}
+      # Adds the profile's Alertmanager as a receiver. The option --profile does not set this variable.
+      SPRING_PROFILES_ACTIVE: ${COMPOSE_PROFILES:+monitoring}
     build:
       context: .
       target: service

@@ -27,3 +27,12 @@ holdfast:
       password: ${postgres-password}
       hba:
         - host all all samenet scram-sha-256
+---
+spring:
+  config:
+    activate:
+      on-profile: monitoring
+holdfast:
+  alerts:
+    receivers:
+      alertmanager: {type: alertmanager, url: "http://alertmanager:9093"}

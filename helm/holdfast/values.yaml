@@ -39,7 +39,7 @@ postgresClusters: {}
 drPlans: {}
 
 alerts:
-  # Names this installation in notifications. Default: the release's name.
+  # Names this installation in notifications and metrics. Default: the release's name.
   installation: ""
   # The control Service as operators reach it, for links to the console and the runbooks.
   externalUrl: http://127.0.0.1:9000
@@ -219,8 +219,6 @@ prometheusRule:
   alertLabels: {}
   # The names of alerts to omit, such as HoldfastLatencyHigh.
   disabledAlerts: []
-  # Where you publish the files of docs/runbooks. If empty, runbook_url is a path in the repository.
-  runbookBaseUrl: ""
 
 # A ConfigMap with the dashboards, for Grafana's sidecar. They show every release, so enable this in only one.
 grafanaDashboards:

@@ -2,7 +2,7 @@
 # integration, such as slack_configs, to the receiver.
 route:
   receiver: default
-  group_by: [alertname, cluster, region]
+  group_by: [installation, alertname, cluster, region]
 
 receivers:
   - name: default

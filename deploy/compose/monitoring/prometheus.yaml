@@ -17,12 +17,12 @@ scrape_configs:
       credentials_file: /etc/holdfast/secrets/metrics-token
     static_configs:
       - targets: ["gateway:9000"]
-        labels: {job: holdfast-gateway, installation: compose}
+        labels: {job: holdfast-gateway, installation: holdfast}
       - targets: ["region:9101"]
-        labels: {job: holdfast-region, installation: compose}
+        labels: {job: holdfast-region, installation: holdfast}
       - targets: ["health:9201"]
-        labels: {job: holdfast-health, installation: compose}
+        labels: {job: holdfast-health, installation: holdfast}
       - targets: ["failover:9301"]
-        labels: {job: holdfast-failover, installation: compose}
+        labels: {job: holdfast-failover, installation: holdfast}
       - targets: ["db-1:9401", "db-2:9401", "db-3:9401"]
-        labels: {job: holdfast-agent, installation: compose}
+        labels: {job: holdfast-agent, installation: holdfast}

@@ -2,7 +2,9 @@
 # its own alerts for nodes, regions, failovers and backups. See docs/guides/monitoring.md.
 #
 # The chart and docker-compose.yml both use this file. Every selector needs braces, into which the chart inserts the
-# installation. The tests are in testing/end-to-end/src/test/resources/prometheus/rules-test.yaml.
+# installation. It also replaces the address in runbook_url with alerts.externalUrl.
+#
+# The tests are in testing/end-to-end/src/test/resources/prometheus/rules-test.yaml.
 groups:
   - name: holdfast-processes
     rules:
@@ -18,7 +20,7 @@ groups:
         annotations:
           summary: No replica of a Holdfast service is up
           description: Prometheus cannot scrape any replica of {{ $labels.job }}.
-          runbook_url: docs/runbooks/process-down.md
+          runbook_url: http://127.0.0.1:9000/runbooks/process-down.md
 
       - alert: HoldfastProcessDown
         expr: |
@@ -30,7 +32,7 @@ groups:
         annotations:
           summary: A Holdfast process is down
           description: Prometheus cannot scrape {{ $labels.instance }} of {{ $labels.job }}.
-          runbook_url: docs/runbooks/process-down.md
+          runbook_url: http://127.0.0.1:9000/runbooks/process-down.md
 
       - alert: HoldfastProcessRestarting
         expr: |
@@ -39,7 +41,7 @@ groups:
         annotations:
           summary: A Holdfast process restarts repeatedly
           description: "{{ $labels.instance }} of {{ $labels.job }} restarted {{ $value }} times in 30 minutes."
-          runbook_url: docs/runbooks/process-down.md
+          runbook_url: http://127.0.0.1:9000/runbooks/process-down.md
 
       - alert: HoldfastFileDescriptorsLow
         # An observer uses up to three quarters of its limit by design.
@@ -50,7 +52,7 @@ groups:
         annotations:
           summary: A Holdfast process is running out of file descriptors
           description: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its open file limit."
-          runbook_url: docs/runbooks/process-overloaded.md
+          runbook_url: http://127.0.0.1:9000/runbooks/process-overloaded.md
 
       - alert: HoldfastGarbageCollectionHigh
         expr: |
@@ -60,7 +62,7 @@ groups:
         annotations:
           summary: A Holdfast process spends too much time in garbage collection
           description: "{{ $labels.instance }} is paused for {{ $value | humanizePercentage }} of the time."
-          runbook_url: docs/runbooks/process-overloaded.md
+          runbook_url: http://127.0.0.1:9000/runbooks/process-overloaded.md
 
   - name: holdfast-gateway
     rules:
@@ -80,7 +82,7 @@ groups:
         annotations:
           summary: Requests to a cluster are failing
           description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.cluster }} fail after retries."
-          runbook_url: docs/runbooks/requests-failing.md
+          runbook_url: http://127.0.0.1:9000/runbooks/requests-failing.md
 
       - alert: HoldfastLatencyHigh
         expr: |
@@ -95,7 +97,7 @@ groups:
         annotations:
           summary: A cluster responds slowly
           description: The 99th percentile latency of {{ $labels.cluster }} is {{ $value | humanizeDuration }}.
-          runbook_url: docs/runbooks/requests-failing.md
+          runbook_url: http://127.0.0.1:9000/runbooks/requests-failing.md
 
       - alert: HoldfastClusterOverloaded
         # A rate limit rejects the excess of one client, which says nothing about the cluster.
@@ -113,7 +115,7 @@ groups:
         annotations:
           summary: Gateways reject requests to an overloaded cluster
           description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.cluster }} are rejected."
-          runbook_url: docs/runbooks/cluster-overloaded.md
+          runbook_url: http://127.0.0.1:9000/runbooks/cluster-overloaded.md
 
       - alert: HoldfastConnectionsRefused
         expr: |
@@ -124,8 +126,8 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Gateways refuse database connections
-          description: The {{ $labels.listener }} listener of {{ $labels.cluster }} closes clients ({{ $labels.cause }}).
-          runbook_url: docs/runbooks/connections-refused.md
+          description: Clients of {{ $labels.cluster }} ({{ $labels.listener }}) are refused with {{ $labels.cause }}.
+          runbook_url: http://127.0.0.1:9000/runbooks/connections-refused.md
 
       - alert: HoldfastListenerNotOpen
         expr: |
@@ -135,7 +137,7 @@ groups:
         annotations:
           summary: A gateway cannot open a database listener
           description: "{{ $labels.instance }} has not opened {{ $value }} of its declared listeners."
-          runbook_url: docs/runbooks/connections-refused.md
+          runbook_url: http://127.0.0.1:9000/runbooks/connections-refused.md
 
       - alert: HoldfastRoutingFeedDisconnected
         expr: |
@@ -145,7 +147,7 @@ groups:
         annotations:
           summary: A gateway receives no routing updates
           description: "{{ $labels.instance }} cannot read the routing feed, and would miss a failover."
-          runbook_url: docs/runbooks/routing-stale.md
+          runbook_url: http://127.0.0.1:9000/runbooks/routing-stale.md
 
       - alert: HoldfastRoutingTableStale
         # Comparing with an earlier revision tolerates different scrape times while the state keeps changing.
@@ -158,8 +160,8 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: A gateway has an older routing table than the others
-          description: "{{ $labels.instance }} follows the routing feed, but is still at revision {{ $value | printf \"%.0f\" }}."
-          runbook_url: docs/runbooks/routing-stale.md
+          description: "{{ $labels.instance }} is connected to the routing feed, but has not applied recent changes."
+          runbook_url: http://127.0.0.1:9000/runbooks/routing-stale.md
 
       - alert: HoldfastSnapshotWriteFailing
         expr: |
@@ -169,7 +171,7 @@ groups:
         annotations:
           summary: A gateway cannot write its snapshot
           description: "{{ $labels.instance }} would have old routes or none if it restarted during a store outage."
-          runbook_url: docs/runbooks/routing-stale.md
+          runbook_url: http://127.0.0.1:9000/runbooks/routing-stale.md
 
   - name: holdfast-control-plane
     rules:
@@ -181,7 +183,7 @@ groups:
         annotations:
           summary: A reconciliation does not finish
           description: The {{ $labels.controller }} controller of {{ $labels.instance }} is stuck.
-          runbook_url: docs/runbooks/reconciler-failing.md
+          runbook_url: http://127.0.0.1:9000/runbooks/reconciler-failing.md
 
       - alert: HoldfastReconcilerFailing
         # A failing key moves between replicas, so they are summed.
@@ -194,7 +196,7 @@ groups:
         annotations:
           summary: A controller fails repeatedly
           description: The {{ $labels.controller }} controller of {{ $labels.job }} keeps failing with errors.
-          runbook_url: docs/runbooks/reconciler-failing.md
+          runbook_url: http://127.0.0.1:9000/runbooks/reconciler-failing.md
 
       - alert: HoldfastStoreSlow
         expr: |
@@ -206,7 +208,7 @@ groups:
         annotations:
           summary: The state store is slow
           description: Changes wait {{ $value | humanizeDuration }} on average for the revision lock.
-          runbook_url: docs/runbooks/store-slow.md
+          runbook_url: http://127.0.0.1:9000/runbooks/store-slow.md
 
       - alert: HoldfastHealthChecksLate
         expr: |
@@ -218,7 +220,7 @@ groups:
         annotations:
           summary: An observer starts its health checks late
           description: "{{ $labels.instance }} starts {{ $value | humanizePercentage }} of its checks over 0.1 s late."
-          runbook_url: docs/runbooks/process-overloaded.md
+          runbook_url: http://127.0.0.1:9000/runbooks/process-overloaded.md
 
       - alert: HoldfastPublicationBehind
         expr: |
@@ -227,8 +229,23 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Published endpoints are out of date
-          description: The {{ $labels.provider }} endpoints of {{ $labels.cluster }} are {{ $value | humanizeDuration }} behind.
-          runbook_url: docs/runbooks/publication-behind.md
+          description: The {{ $labels.provider }} endpoints of {{ $labels.cluster }} may point to the wrong nodes.
+          runbook_url: http://127.0.0.1:9000/runbooks/publication-behind.md
+
+      - alert: HoldfastAlertDeliveryFailing
+        expr: |
+          sum by (installation, receiver) (
+            rate(holdfast_alerts_deliveries_total{job="holdfast-health", result="failed"}[5m])
+          ) > 0
+          unless sum by (installation, receiver) (
+            rate(holdfast_alerts_deliveries_total{job="holdfast-health", result="delivered"}[5m])
+          ) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: Holdfast cannot deliver its own alerts
+          description: Every delivery to the receiver {{ $labels.receiver }} fails.
+          runbook_url: http://127.0.0.1:9000/runbooks/delivery-failing.md
 
       - alert: HoldfastNotificationsFailing
         expr: |
@@ -243,7 +260,7 @@ groups:
         annotations:
           summary: Events are not delivered to a webhook
           description: Every delivery to {{ $labels.webhook }} fails.
-          runbook_url: docs/runbooks/delivery-failing.md
+          runbook_url: http://127.0.0.1:9000/runbooks/delivery-failing.md
 
   # These counters appear with their first event, which increase() cannot see. So a series also counts as an event if
   # it was missing from a successful scrape an hour ago, or if its process has started since.
@@ -263,7 +280,7 @@ groups:
         annotations:
           summary: A failover lost committed transactions
           description: A former primary of {{ $labels.cluster }} had transactions that the new primary lacks.
-          runbook_url: docs/runbooks/transactions-lost.md
+          runbook_url: http://127.0.0.1:9000/runbooks/transactions-lost.md
 
       - alert: HoldfastConsistencyCheckFailed
         expr: |
@@ -279,4 +296,4 @@ groups:
         annotations:
           summary: A consistency check failed after a failover
           description: The check {{ $labels.check }} of {{ $labels.cluster }} had the outcome {{ $labels.outcome }}.
-          runbook_url: docs/runbooks/consistency-check-failed.md
+          runbook_url: http://127.0.0.1:9000/runbooks/consistency-check-failed.md

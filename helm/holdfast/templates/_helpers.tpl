@@ -42,9 +42,9 @@ http://{{ include "holdfast.fullname" . }}-control.{{ .Release.Namespace }}.svc:
 http://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get (include "holdfast.ports" . | fromYaml) .component }}
 {{- end }}
 
-{{/* The value of the `installation` label of all series, which separates releases that share a Prometheus. */}}
+{{/* The `installation` label of alerts and series. */}}
 {{- define "holdfast.installation" -}}
-{{ .Release.Namespace }}/{{ .Release.Name }}
+{{ .Values.alerts.installation | default (.Release.Name | replace "." "-") }}
 {{- end }}
 
 {{- define "holdfast.authSecret" -}}

@@ -1,6 +1,7 @@
 {{- if .Values.prometheusRule.enabled }}
 {{- $values := .Values.prometheusRule }}
-{{- $matcher := printf "${1}{installation=%q, " (include "holdfast.installation" .) }}
+{{- $matcher := printf "${1}{installation=%q, namespace=%q, " (include "holdfast.installation" .) .Release.Namespace }}
+{{- $runbooks := print (trimSuffix "/" .Values.alerts.externalUrl) "/runbooks/" }}
 {{- $unknown := $values.disabledAlerts | default list }}
 {{- $groups := list }}
 {{- range (.Files.Get "files/prometheus-rules.yaml" | fromYaml).groups }}
@@ -11,9 +12,7 @@
       {{- $_ := set . "expr" (regexReplaceAll `(\w)\{` .expr $matcher) }}
       {{- /* An AlertmanagerConfig matches only alerts that have its namespace, which aggregations drop. */}}
       {{- $_ := set . "labels" (merge dict ($values.alertLabels | default dict) .labels (dict "namespace" $.Release.Namespace)) }}
-      {{- if $values.runbookBaseUrl }}
-        {{- $_ := set .annotations "runbook_url" (printf "%s/%s" (trimSuffix "/" $values.runbookBaseUrl) (base .annotations.runbook_url)) }}
-      {{- end }}
+      {{- $_ := set .annotations "runbook_url" (print $runbooks (base .annotations.runbook_url)) }}
       {{- $rules = append $rules . }}
     {{- end }}
   {{- end }}

@@ -20,7 +20,7 @@ holdfast:
       location: ${NODE_NAME}
       declared: {{ .values.replicas }}
   alerts:
-    installation: {{ $values.alerts.installation | default (.root.Release.Name | replace "." "-") | quote }}
+    installation: {{ include "holdfast.installation" .root | quote }}
     external-url: {{ quote $values.alerts.externalUrl }}
     {{- with $values.alerts.receivers }}
     receivers:

@@ -107,7 +107,7 @@ tests:
             exp_annotations:
               summary: Requests to a cluster are failing
               description: 6% of the requests to shop fail after retries.
-              runbook_url: docs/runbooks/requests-failing.md
+              runbook_url: http://127.0.0.1:9000/runbooks/requests-failing.md
 
   - name: responses are slow
     interval: 1m
@@ -319,6 +319,16 @@ tests:
         values: 0+1x20
       - series: holdfast_notifications_total{installation="a", job="holdfast-health", webhook="flaky", result="delivered"}
         values: 0+1x20
+      - series: holdfast_alerts_deliveries_total{installation="a", job="holdfast-health", receiver="down", result="failed"}
+        values: 0+1x20
+      - series: holdfast_alerts_deliveries_total{installation="a", job="holdfast-health", receiver="down", result="delivered"}
+        values: 7x20
+      - series: holdfast_alerts_deliveries_total{installation="a", job="holdfast-health", receiver="flaky", result="failed"}
+        values: 0+1x20
+      - series: holdfast_alerts_deliveries_total{installation="a", job="holdfast-health", receiver="flaky", result="delivered"}
+        values: 0+1x20
+      - series: holdfast_alerts_deliveries_total{installation="a", job="holdfast-health", receiver="recovered", result="failed"}
+        values: 0+1x4 4x15
     promql_expr_test:
       - eval_time: 9m
         expr: *firing
@@ -327,6 +337,7 @@ tests:
         expr: *firing
         exp_samples:
           - {labels: '{alertname="HoldfastNotificationsFailing", installation="a"}', value: 1}
+          - {labels: '{alertname="HoldfastAlertDeliveryFailing", installation="a"}', value: 1}
 
   - name: a failover loses transactions or fails a check
     interval: 1m

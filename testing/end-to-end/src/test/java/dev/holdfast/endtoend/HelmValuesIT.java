@@ -47,7 +47,6 @@ class HelmValuesIT {
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
             ingress.control.enabled=true                                 | ingress.control.hosts
             prometheusRule.enabled=true                                  | serviceMonitor.enabled
-            prometheusRule.runbookBaseUrl=docs                           | prometheusRule.runbookBaseUrl
             kubernetes.region=west                                       | kubernetes.region
             clusters.Shop.protocol=HTTP1                                 | Shop
             clusters.db.protocol=HTTP1                                   | clusters.db
@@ -153,17 +152,17 @@ class HelmValuesIT {
         String rules = SHELL.run(RULES + "--namespace shop");
 
         assertThat(rules)
-                .contains("up{installation=\"shop/holdfast\", job=", "namespace: shop", "{{ $labels.job }}")
-                .doesNotContainPattern("\\w\\{(?!installation=\"shop/holdfast\")")
-                .contains("runbook_url: docs/runbooks/process-down.md");
+                .contains("up{installation=\"holdfast\", namespace=\"shop\", job=", "namespace: shop", "{{ $labels.job }}")
+                .doesNotContainPattern("\\w\\{(?!installation=\"holdfast\", namespace=\"shop\")")
+                .contains("runbook_url: http://127.0.0.1:9000/runbooks/process-down.md");
         assertThat(SHELL.run(RULES + "--namespace shop --show-only templates/servicemonitor.yaml"))
-                .contains("targetLabel: installation, replacement: \"shop/holdfast\"");
+                .contains("targetLabel: installation, replacement: \"holdfast\"");
     }
 
     @Test
     void customizesTheRules() throws Exception {
         assertThat(SHELL.run(RULES + "--set prometheusRule.alertLabels.team=platform"
-                        + ",prometheusRule.runbookBaseUrl=https://example.com/runbooks/"
+                        + ",alerts.externalUrl=https://example.com/"
                         + " --set 'prometheusRule.disabledAlerts={HoldfastLatencyHigh}'"))
                 .containsIgnoringWhitespaces("severity: critical team: platform")
                 .contains("HoldfastErrorRatioHigh", "runbook_url: https://example.com/runbooks/process-down.md")

@@ -39,6 +39,7 @@ class QuickstartMonitoringIT {
 
     /** Metrics that need a fault or a feature that this test lacks. They are looked up in the generated reference. */
     private static final Set<String> NOT_IN_QUICKSTART = Set.of(
+            "holdfast_alerts_deliveries_total",
             "holdfast_dr_plan_readiness",
             "holdfast_drill_last_passed",
             "holdfast_drill_last_rpo_seconds",
@@ -85,6 +86,7 @@ class QuickstartMonitoringIT {
                     .hasSize(Prometheus.TARGETS);
             assertThat(prometheus.query("rate(holdfast_gateway_latency_seconds_count[1m]) > 0"))
                     .isNotEmpty();
+            assertThat(prometheus.query("holdfast_alerts_firing")).isNotEmpty();
             assertThat(prometheus.query("holdfast_failover_outage_seconds_count"))
                     .isNotEmpty();
         });
