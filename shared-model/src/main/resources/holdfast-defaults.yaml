@@ -36,6 +36,12 @@ management:
     metrics:
       export:
         enabled: false
+  prometheus:
+    metrics:
+      export:
+        properties:
+          # Prometheus 2.42, which Debian 12 ships, rejects the whole scrape if a timer's count has an exemplar.
+          "[io.prometheus.exporter.exemplarsOnAllMetricTypes]": false
   observations:
     enable:
       # A span and two timers for each of a dozen filters cost more than handling most requests.
