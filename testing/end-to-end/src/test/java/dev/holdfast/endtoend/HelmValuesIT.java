@@ -152,7 +152,10 @@ class HelmValuesIT {
         String rules = SHELL.run(RULES + "--namespace shop");
 
         assertThat(rules)
-                .contains("up{installation=\"holdfast\", namespace=\"shop\", job=", "namespace: shop", "{{ $labels.job }}")
+                .contains(
+                        "up{installation=\"holdfast\", namespace=\"shop\", job=",
+                        "namespace: shop",
+                        "{{ $labels.job }}")
                 .doesNotContainPattern("\\w\\{(?!installation=\"holdfast\", namespace=\"shop\")")
                 .contains("runbook_url: http://127.0.0.1:9000/runbooks/process-down.md");
         assertThat(SHELL.run(RULES + "--namespace shop --show-only templates/servicemonitor.yaml"))

@@ -43,7 +43,8 @@ class PrometheusRulesIT {
         List<String> runbooks = values("runbook_url");
         assertThat(runbooks)
                 .hasSameSizeAs(alerts)
-                .allSatisfy(runbook -> assertThat(HOME.resolve(runbook.replace("http://127.0.0.1:9000", "docs"))).exists());
+                .allSatisfy(runbook -> assertThat(HOME.resolve(runbook.replace("http://127.0.0.1:9000", "docs")))
+                        .exists());
     }
 
     private static List<String> values(String key) throws IOException {

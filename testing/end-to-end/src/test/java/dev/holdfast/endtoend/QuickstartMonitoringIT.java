@@ -40,7 +40,6 @@ class QuickstartMonitoringIT {
     /** Metrics that need a fault or a feature that this test lacks. They are looked up in the generated reference. */
     private static final Set<String> NOT_IN_QUICKSTART = Set.of(
             "holdfast_alerts_deliveries_total",
-            "holdfast_dr_plan_readiness",
             "holdfast_drill_last_passed",
             "holdfast_drill_last_rpo_seconds",
             "holdfast_drill_last_rto_seconds",
@@ -87,6 +86,7 @@ class QuickstartMonitoringIT {
             assertThat(prometheus.query("rate(holdfast_gateway_latency_seconds_count[1m]) > 0"))
                     .isNotEmpty();
             assertThat(prometheus.query("holdfast_alerts_firing")).isNotEmpty();
+            assertThat(prometheus.query("holdfast_dr_plan_readiness")).isNotEmpty();
             assertThat(prometheus.query("holdfast_failover_outage_seconds_count"))
                     .isNotEmpty();
         });
