@@ -1,4 +1,4 @@
-# Sourced by ./mvnw and ./quickstart: sets JAVA_HOME to a JDK 25 or newer, or leaves it unchanged if none is found.
+# Sourced by the scripts in the root: sets JAVA_HOME to a JDK 25 or newer, or leaves it unchanged if none is found.
 # Searches JAVA_HOME, JDK25, JAVA25_HOME, the javac on PATH, and then the usual installation directories.
 
 holdfast_jdk_major() {

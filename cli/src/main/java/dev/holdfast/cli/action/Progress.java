@@ -1,0 +1,152 @@
+package dev.holdfast.cli.action;
+
+import static dev.holdfast.cli.output.Json.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The state of long-running work, derived from its resource.
+ *
+ * @param lines the current state of each step; a line is printed when it first appears
+ * @param summary the result, or the current state of unfinished work
+ */
+record Progress(State state, List<String> lines, String summary) {
+
+    enum State {
+        RUNNING,
+        SUCCEEDED,
+        FAILED
+    }
+
+    static Progress ofOperation(JsonNode operation) {
+        return new Progress(
+                stateOf(operation),
+                stepLines(text(operation, "id"), operation),
+                withDetail(
+                        "operation/" + text(operation, "id") + " " + text(operation, "state"),
+                        text(operation, "outcome")));
+    }
+
+    static Progress ofRestore(JsonNode restore) {
+        Progress operation = ofOperation(restore.path("operation"));
+        List<String> lines = new ArrayList<>(operation.lines());
+        JsonNode job = restore.path("progress");
+        if (job.isObject()) {
+            lines.add(text(job, "phase") + " on " + text(job, "node")
+                    + (job.hasNonNull("percent") ? ": " + text(job, "percent") + "%" : ""));
+        }
+        return new Progress(operation.state(), lines, operation.summary());
+    }
+
+    /**
+     * A drill that ran to its end but missed an objective has failed.
+     *
+     * @param operation the drill's operation, which shows the steps that await approval; missing after it has ended
+     */
+    static Progress ofDrill(JsonNode report, JsonNode operation) {
+        State state = stateOf(report);
+        StringJoiner summary = new StringJoiner("\n");
+        summary.add(withDetail("drill/" + text(report, "id") + " " + text(report, "state"), text(report, "outcome")));
+        for (String name : List.of("rto", "rpo")) {
+            JsonNode objective = report.path(name);
+            if (state != State.RUNNING && objective.isObject()) {
+                String measured = objective.hasNonNull("measured") ? ", measured " + text(objective, "measured") : "";
+                summary.add(withDetail(
+                        name.toUpperCase(Locale.ROOT) + " " + text(objective, "verdict") + " (objective "
+                                + text(objective, "objective") + measured + ")",
+                        text(objective, "detail")));
+                state = text(objective, "verdict").equals("MISSED") ? State.FAILED : state;
+            }
+        }
+        report.path("notes").forEach(note -> summary.add(note.asString()));
+        return new Progress(
+                state, stepLines(text(report, "id"), operation.isObject() ? operation : report), summary.toString());
+    }
+
+    /** A blocked failover is still running, because it resumes when the cause is removed. */
+    static Progress ofFailover(JsonNode report) {
+        String reportState = text(report, "state");
+        List<String> lines = new ArrayList<>();
+        for (JsonNode phase : report.path("phases")) {
+            lines.add(text(phase, "name")
+                    + (phase.hasNonNull("duration") ? " took " + text(phase, "duration") : " is running"));
+        }
+        if (reportState.equals("BLOCKED")) {
+            lines.add("blocked; `holdfast status " + text(report, "cluster") + "` shows the reason and the remedy");
+        }
+        State state = switch (reportState) {
+            case "RUNNING", "BLOCKED" -> State.RUNNING;
+            case "COMPLETED" -> State.SUCCEEDED;
+            default -> State.FAILED;
+        };
+        StringJoiner details = new StringJoiner(", ");
+        if (report.hasNonNull("primary")) {
+            details.add(text(report, "primary") + " replaced " + text(report, "formerPrimary"));
+        }
+        if (report.hasNonNull("outage")) {
+            details.add("outage " + text(report, "outage"));
+        }
+        if (report.hasNonNull("dataLossSummary")) {
+            details.add("data loss: " + text(report, "dataLossSummary"));
+        }
+        return new Progress(
+                state, lines, withDetail("failover/" + text(report, "id") + " " + reportState, details.toString()));
+    }
+
+    /** An evacuation that ends or fails back before the region is empty has failed. */
+    static Progress ofEvacuation(JsonNode evacuation) {
+        return ofEvacuation(
+                evacuation,
+                switch (text(evacuation, "phase")) {
+                    case "DRAINING", "MOVING_PRIMARIES" -> State.RUNNING;
+                    case "EVACUATED" -> State.SUCCEEDED;
+                    default -> State.FAILED;
+                });
+    }
+
+    /** A failback has failed if the region is evacuated again. */
+    static Progress ofFailback(JsonNode evacuation) {
+        return ofEvacuation(
+                evacuation,
+                switch (text(evacuation, "phase")) {
+                    case "FAILING_BACK" -> State.RUNNING;
+                    case "ENDED" -> State.SUCCEEDED;
+                    default -> State.FAILED;
+                });
+    }
+
+    private static Progress ofEvacuation(JsonNode evacuation, State state) {
+        String line = withDetail(
+                text(evacuation, "phase") + (evacuation.path("paused").asBoolean(false) ? " (paused)" : ""),
+                text(evacuation, "status"));
+        return new Progress(state, List.of(line), "evacuation/" + text(evacuation, "id") + " " + line);
+    }
+
+    private static State stateOf(JsonNode work) {
+        if (text(work, "state").equals("SUCCEEDED")) {
+            return State.SUCCEEDED;
+        }
+        return work.hasNonNull("endedAt") ? State.FAILED : State.RUNNING;
+    }
+
+    private static List<String> stepLines(String operationId, JsonNode work) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode step : work.path("steps")) {
+            if (step.path("awaitingApproval").asBoolean(false)) {
+                lines.add(withDetail(text(step, "id") + " awaits approval", text(step, "detail"))
+                        + "\n          holdfast approve " + operationId + " --step " + text(step, "id"));
+            } else if (!text(step, "state").equals("PENDING")) {
+                lines.add(withDetail(text(step, "id") + " " + text(step, "state"), text(step, "detail")));
+            }
+        }
+        return lines;
+    }
+
+    private static String withDetail(String heading, String detail) {
+        return detail.isEmpty() ? heading : heading + ": " + detail;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.holdfast.cli.action;
+
+import dev.holdfast.cli.api.ApiPath;
+import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.resource.ResourceKind;
+import dev.holdfast.cli.session.Session;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Starts or schedules a switchover. */
+@Command(
+        name = "switchover",
+        description = "Shut the primary down cleanly, and promote a standby that has all of its WAL.")
+public final class SwitchoverCommand extends PromotionCommand {
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Schedule the switchover for this time.")
+    private @Nullable Instant at;
+
+    public SwitchoverCommand(Session session) {
+        super(session);
+    }
+
+    @Override
+    ApiPath path() {
+        return ResourceKind.CLUSTER.path(cluster, "switchover");
+    }
+
+    @Override
+    ObjectNode body() {
+        if (at == null) {
+            return super.body();
+        }
+        if (isWaiting()) {
+            throw CommandException.usage("--at and --wait are mutually exclusive");
+        }
+        return super.body().put("at", at.toString());
+    }
+
+    @Override
+    String subject() {
+        return "a switchover of cluster " + cluster + (at == null ? "" : " at " + at);
+    }
+
+    @Override
+    String acceptance(JsonNode response) {
+        return at == null ? super.acceptance(response) : "Scheduled " + subject();
+    }
+}

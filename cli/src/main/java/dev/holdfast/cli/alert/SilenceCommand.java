@@ -1,0 +1,74 @@
+package dev.holdfast.cli.alert;
+
+import dev.holdfast.cli.api.ApiPath;
+import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.output.Json;
+import dev.holdfast.cli.resource.ResourceKind;
+import dev.holdfast.cli.session.ChangeCommand;
+import dev.holdfast.cli.session.Converters;
+import dev.holdfast.cli.session.Session;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Creates a silence. */
+@Command(
+        name = "silence",
+        description = "Withhold the notifications of matching alerts. `delete silence ID` ends a silence early.")
+public final class SilenceCommand extends ChangeCommand {
+
+    @Parameters(arity = "0..1", paramLabel = "ALERT", description = "Match the rule and the labels of this alert.")
+    private @Nullable String alert;
+
+    @Option(names = "--rule", paramLabel = "RULE", description = "Match this rule, such as NODE_DOWN.")
+    private @Nullable String rule;
+
+    @Option(
+            names = {"-l", "--label"},
+            paramLabel = "KEY=VALUE",
+            description = "Match this label: region, cluster, node, plan or component. Repeatable.")
+    private Map<String, String> labels = new LinkedHashMap<>();
+
+    @Option(names = "--for", required = true, paramLabel = "DURATION", description = "How long the silence lasts.")
+    private Duration duration = Duration.ZERO;
+
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Reason, shown to other operators.")
+    private String reason = "";
+
+    public SilenceCommand(Session session) {
+        super(session);
+    }
+
+    @Override
+    protected ApiPath path() {
+        return ApiPath.of("silences");
+    }
+
+    @Override
+    protected ObjectNode body() {
+        if ((alert == null) == (rule == null && labels.isEmpty())) {
+            throw CommandException.usage("name either an alert, or what to match with --rule and --label");
+        }
+        ObjectNode body = Json.object();
+        if (alert == null) {
+            body.put("rule", rule == null ? null : rule.toUpperCase(Locale.ROOT));
+            labels.forEach(body.putObject("labels")::put);
+        } else {
+            body.setAll(
+                    session.api().get(ResourceKind.ALERT.path(alert)).asObject().retain("rule", "labels"));
+        }
+        return body.put("duration", Converters.formatDuration(duration)).put("reason", reason);
+    }
+
+    @Override
+    protected String report(JsonNode response) {
+        return "silence/" + Json.text(response, "id") + " created; it ends at " + Json.text(response, "endsAt");
+    }
+}

@@ -1,0 +1,5 @@
+/** Acknowledges and silences alerts. */
+@NullMarked
+package dev.holdfast.cli.alert;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package dev.holdfast.cli.output;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * A table column that shows one field of each item.
+ *
+ * @param path field names separated by slashes, such as {@code primary/phase}
+ */
+public record Column(String header, String path) {
+
+    /** Parses columns that are separated by spaces. Each is {@code HEADER=path}, or a path that also names the column. */
+    public static List<Column> parse(String columns) {
+        return Stream.of(columns.split(" "))
+                .map(column -> column.split("=", 2))
+                .map(parts -> parts.length == 2 ? new Column(parts[0], parts[1]) : of(parts[0]))
+                .toList();
+    }
+
+    /** Returns a column whose header is the name of the field: {@code startedAt} becomes {@code STARTED-AT}. */
+    static Column of(String path) {
+        String field = path.substring(path.lastIndexOf('/') + 1);
+        return new Column(field.replaceAll("(?<=[a-z])(?=[A-Z])", "-").toUpperCase(Locale.ROOT), path);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.holdfast.cli.session;
+
+import dev.holdfast.cli.api.ApiClient;
+import dev.holdfast.cli.api.Endpoint;
+import dev.holdfast.cli.api.LocalQuickstart;
+import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.exit.ExitCode;
+import dev.holdfast.cli.output.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** One run of the command: its environment, its connection options, and the API client that they select. */
+public final class Session {
+
+    private static final String SERVER_VARIABLE = "HOLDFAST_SERVER";
+    private static final String TOKEN_VARIABLE = "HOLDFAST_TOKEN";
+    private static final String TOKEN_FILE_VARIABLE = "HOLDFAST_TOKEN_FILE";
+
+    @Option(
+            names = "--server",
+            paramLabel = "URL",
+            scope = ScopeType.INHERIT,
+            description = "Control port of a gateway. Default: " + SERVER_VARIABLE + ", or a running quickstart.")
+    private @Nullable String server;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description =
+                    "File that contains the token. Default: " + TOKEN_VARIABLE + " or " + TOKEN_FILE_VARIABLE + ".")
+    private @Nullable Path tokenFile;
+
+    @Option(
+            names = "--quickstart",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "Use the quickstart with this data directory, and ignore the environment variables.")
+    private @Nullable Path quickstartDirectory;
+
+    private final Environment environment;
+    private @Nullable ApiClient api;
+
+    public Session(Environment environment) {
+        this.environment = environment;
+    }
+
+    public Environment environment() {
+        return environment;
+    }
+
+    public Terminal terminal() {
+        return environment.terminal();
+    }
+
+    /**
+     * Returns the client for the selected server.
+     *
+     * @throws CommandException if there is no server or no token
+     */
+    public synchronized ApiClient api() {
+        if (api == null) {
+            Endpoint endpoint = selectEndpoint();
+            terminal().mask(endpoint.token());
+            api = new ApiClient(endpoint, environment.newId());
+        }
+        return api;
+    }
+
+    /** A quickstart's token is sent only to that quickstart. */
+    private Endpoint selectEndpoint() {
+        if (quickstartDirectory != null) {
+            LocalQuickstart quickstart = requireQuickstart(quickstartDirectory);
+            return new Endpoint(quickstart.server(), tokenFromOption().orElseGet(quickstart::adminToken));
+        }
+        Optional<String> token = tokenFromOption()
+                .or(() -> environment.variable(TOKEN_VARIABLE))
+                .or(() -> environment.variable(TOKEN_FILE_VARIABLE).map(file -> readToken(Path.of(file))));
+        Optional<String> url = Optional.ofNullable(server).or(() -> environment.variable(SERVER_VARIABLE));
+        if (url.isPresent()) {
+            return new Endpoint(
+                    url.get(),
+                    token.orElseThrow(() -> CommandException.usage(
+                            "a token is required; set " + TOKEN_VARIABLE + " or use --token-file")));
+        }
+        LocalQuickstart quickstart = findQuickstart();
+        terminal().note("Using the quickstart in " + quickstart.directory());
+        return new Endpoint(quickstart.server(), token.orElseGet(quickstart::adminToken));
+    }
+
+    private LocalQuickstart requireQuickstart(Path directory) {
+        if (server != null) {
+            throw CommandException.usage("--server and --quickstart are mutually exclusive");
+        }
+        LocalQuickstart quickstart = new LocalQuickstart(directory);
+        if (!quickstart.isRunning()) {
+            throw new CommandException(ExitCode.UNAVAILABLE, "no quickstart is ready in " + directory);
+        }
+        return quickstart;
+    }
+
+    private LocalQuickstart findQuickstart() {
+        List<LocalQuickstart> running =
+                environment.home().map(LocalQuickstart::findRunning).orElse(List.of());
+        if (running.isEmpty()) {
+            throw CommandException.usage("no server is set and no quickstart is running; set " + SERVER_VARIABLE
+                    + " and " + TOKEN_VARIABLE + ", or start ./quickstart");
+        }
+        if (running.size() > 1) {
+            throw CommandException.usage("several quickstarts are running; select one with --quickstart: "
+                    + running.stream().map(each -> each.directory().toString()).collect(Collectors.joining(", ")));
+        }
+        return running.getFirst();
+    }
+
+    private Optional<String> tokenFromOption() {
+        return Optional.ofNullable(tokenFile).map(Session::readToken);
+    }
+
+    /** The message omits the name of the file, in case the user has passed the token itself. */
+    private static String readToken(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException e) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot read the token file (" + e.getClass().getSimpleName() + ")",
+                    e);
+        }
+    }
+}

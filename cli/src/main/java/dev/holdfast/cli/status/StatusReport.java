@@ -1,0 +1,155 @@
+package dev.holdfast.cli.status;
+
+import static dev.holdfast.cli.output.Json.text;
+
+import dev.holdfast.cli.output.Column;
+import dev.holdfast.cli.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import tools.jackson.databind.JsonNode;
+
+/** Renders the status: the regions, each cluster with its nodes and warnings, and the firing alerts. */
+final class StatusReport {
+
+    private static final long KIB = 1024;
+
+    private StatusReport() {}
+
+    static String render(JsonNode status) {
+        StringJoiner sections = new StringJoiner("\n\n");
+        if (!status.path("storeReachable").asBoolean(true)) {
+            sections.add("Warning: the store is unreachable, so this is the gateway's last known state.");
+        }
+        if (status.hasNonNull("globalPause")) {
+            sections.add("Warning: automatic failover of all clusters " + describePause(status.path("globalPause")));
+        }
+        sections.add(status.path("regions").isEmpty() ? "No regions are declared." : regions(status.path("regions")));
+        for (JsonNode cluster : status.path("clusters")) {
+            StringJoiner lines = new StringJoiner("\n").add(heading(cluster));
+            if (!cluster.path("members").isEmpty()) {
+                lines.add(nodes(cluster));
+            }
+            warnings(cluster).forEach(warning -> lines.add("Warning: " + warning));
+            sections.add(lines.toString());
+        }
+        if (status.has("alerts")) {
+            sections.add(alerts(status.path("alerts")));
+        }
+        return sections.toString();
+    }
+
+    private static String alerts(JsonNode page) {
+        if (page.path("items").isEmpty()) {
+            return "No alerts are firing.";
+        }
+        return Table.of(Column.parse("ALERT=id severity rule startedAt summary"), page.path("items"))
+                + (page.hasNonNull("next") ? "\nMore alerts are firing; see `holdfast get alerts`." : "");
+    }
+
+    private static String regions(JsonNode regions) {
+        Table table = new Table(List.of("REGION", "ROUTING", "SERVING", "ZONES"));
+        for (JsonNode region : regions) {
+            int share = region.path("share").asInt(100);
+            table.add(List.of(
+                    text(region, "id"),
+                    region.path("off").asBoolean(false) ? "OFF" : share == 100 ? "ON" : share + "%",
+                    text(region, "takingTraffic") + "/" + text(region, "nodes"),
+                    text(region, "zones")));
+        }
+        return table.toString();
+    }
+
+    private static String heading(JsonNode cluster) {
+        String heading = "Cluster " + text(cluster, "id") + ": " + text(cluster, "healthy") + " of "
+                + text(cluster, "nodes") + " nodes healthy";
+        JsonNode primary = cluster.path("primary");
+        return primary.isObject()
+                ? heading + ", primary " + text(primary, "primary") + ", " + text(primary, "phase") + ", epoch "
+                        + text(primary, "epoch")
+                : heading;
+    }
+
+    private static String nodes(JsonNode cluster) {
+        boolean replicated = cluster.path("primary").has("guaranteed");
+        List<String> headers =
+                new ArrayList<>(List.of("NODE", "ROLE", "HEALTH", "STATE", "TRAFFIC", "REGION", "ZONE", "ADDRESS"));
+        if (replicated) {
+            headers.add("LAG");
+        }
+        Table table = new Table(headers);
+        for (JsonNode node : cluster.path("members")) {
+            List<String> row = new ArrayList<>(List.of(
+                    text(node, "id"),
+                    text(node, "role"),
+                    text(node, "health").equals("HEALTHY")
+                                    && node.path("degraded").asBoolean(false)
+                            ? "DEGRADED"
+                            : text(node, "health"),
+                    text(node, text(node, "adminState").equals("ENABLED") ? "phase" : "adminState"),
+                    node.path("takesTraffic").asBoolean(false) ? "yes" : "no",
+                    text(node, "region"),
+                    text(node, "zone"),
+                    text(node, "address")));
+            if (replicated) {
+                row.add(text(node, "role").equals("PRIMARY") ? "" : lag(cluster, text(node, "id")));
+            }
+            table.add(row);
+        }
+        return table.toString();
+    }
+
+    private static String lag(JsonNode cluster, String node) {
+        for (JsonNode standby : cluster.at("/replication/standbys")) {
+            if (text(standby, "node").equals(node)) {
+                String lag = standby.hasNonNull("lagBytes")
+                        ? formatBytes(standby.path("lagBytes").asLong())
+                        : "unknown";
+                return standby.path("streaming").asBoolean(false) ? lag : lag + ", not streaming";
+            }
+        }
+        return "unknown";
+    }
+
+    private static String formatBytes(long bytes) {
+        long amount = bytes;
+        for (String unit : List.of("B", "KiB", "MiB")) {
+            if (amount < 10 * KIB) {
+                return amount + " " + unit;
+            }
+            amount /= KIB;
+        }
+        return amount + " GiB";
+    }
+
+    private static List<String> warnings(JsonNode cluster) {
+        List<String> warnings = new ArrayList<>();
+        JsonNode primary = cluster.path("primary");
+        if (primary.hasNonNull("blocked")) {
+            warnings.add("failover is blocked: " + text(primary, "blocked/reason") + "\n  "
+                    + text(primary, "blocked/remedy"));
+        }
+        if (primary.hasNonNull("paused")) {
+            warnings.add("automatic failover " + describePause(primary.path("paused")));
+        }
+        if (primary.hasNonNull("scheduled")) {
+            warnings.add(
+                    text(primary, "scheduled/by") + " has scheduled a switchover for " + text(primary, "scheduled/at"));
+        }
+        primary.path("durabilityRisks").forEach(risk -> warnings.add("durability is at risk: " + risk.asString()));
+        if (cluster.path("panic").asBoolean(false)) {
+            warnings.add("too few nodes are available, so the gateway routes to all of them (panic mode)");
+        }
+        if (cluster.at("/spares/shortfall").asInt(0) > 0) {
+            warnings.add("serving nodes are short by " + text(cluster, "spares/shortfall"));
+        }
+        if (cluster.hasNonNull("lostDependency")) {
+            warnings.add("its dependency " + text(cluster, "lostDependency") + " is down");
+        }
+        return warnings;
+    }
+
+    private static String describePause(JsonNode pause) {
+        return "was paused by " + text(pause, "by") + ": " + text(pause, "reason");
+    }
+}

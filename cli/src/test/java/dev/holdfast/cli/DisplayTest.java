@@ -1,0 +1,218 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import dev.holdfast.cli.TestRun.Result;
+import dev.holdfast.cli.exit.ExitCode;
+import dev.holdfast.cli.output.Json;
+import java.io.FilterWriter;
+import java.io.IOException;
+import java.io.Writer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DisplayTest {
+
+    @RegisterExtension
+    final TestRun cli = new TestRun();
+
+    private static final String STATUS = """
+            {'storeReachable': false,
+             'regions': [{'id': 'eu', 'zones': ['a', 'b'], 'off': false, 'share': 50, 'nodes': 4, 'takingTraffic': 2}],
+             'clusters': [
+              {'id': 'db', 'nodes': 3, 'healthy': 2,
+               'primary': {'primary': 'db-1', 'phase': 'STEADY', 'epoch': 4, 'guaranteed': {'required': 1},
+                           'paused': {'by': 'ann', 'reason': 'Upgrade'}, 'durabilityRisks': ['fsync is off']},
+               'members': [
+                {'id': 'db-1', 'role': 'PRIMARY', 'health': 'HEALTHY', 'adminState': 'ENABLED', 'phase': 'SERVING',
+                 'takesTraffic': true, 'region': 'eu', 'zone': 'a', 'address': 'h1:5432'},
+                {'id': 'db-2', 'role': 'STANDBY', 'health': 'HEALTHY', 'degraded': true, 'adminState': 'ENABLED',
+                 'phase': 'SERVING', 'takesTraffic': true, 'region': 'eu', 'zone': 'b', 'address': 'h2:5432'},
+                {'id': 'db-3', 'role': 'STANDBY', 'health': 'UNHEALTHY', 'adminState': 'DRAINING', 'phase': 'SERVING',
+                 'takesTraffic': false, 'region': 'eu', 'zone': 'b', 'address': 'h3:5432'}]},
+              {'id': 'web', 'nodes': 0, 'healthy': 0, 'members': []}]}""";
+
+    private static String event(int revision) {
+        return "{'revision':" + revision + ",'at':'2026-03-01T12:00:00.123456Z','type':'T','message':'m" + revision
+                + "'}";
+    }
+
+    @Test
+    void statusShowsRolesLagAndWarnings() {
+        cli.on("GET /alerts?limit=10", """
+                {'items': [{'id': 7, 'severity': 'WARNING', 'rule': 'NODE_DOWN', 'summary': 'db-3 is down.'}], 'next': '7'}""");
+        cli.on("GET /status", STATUS).on("GET /clusters/db/replication", """
+                {'standbys': [{'node': 'db-2', 'lagBytes': 52428800, 'streaming': true}, {'node': 'db-3', 'streaming': false}]}""");
+
+        assertThat(cli.run("status").assertExit(ExitCode.OK).out()).isEqualTo("""
+                Warning: the store is unreachable, so this is the gateway's last known state.
+
+                REGION   ROUTING   SERVING   ZONES
+                eu       50%       2/4       a, b
+
+                Cluster db: 2 of 3 nodes healthy, primary db-1, STEADY, epoch 4
+                NODE   ROLE      HEALTH      STATE      TRAFFIC   REGION   ZONE   ADDRESS   LAG
+                db-1   PRIMARY   HEALTHY     SERVING    yes       eu       a      h1:5432   -
+                db-2   STANDBY   DEGRADED    SERVING    yes       eu       b      h2:5432   50 MiB
+                db-3   STANDBY   UNHEALTHY   DRAINING   no        eu       b      h3:5432   unknown, not streaming
+                Warning: automatic failover was paused by ann: Upgrade
+                Warning: durability is at risk: fsync is off
+
+                Cluster web: 0 of 0 nodes healthy
+
+                ALERT   SEVERITY   RULE        STARTED-AT   SUMMARY
+                7       WARNING    NODE_DOWN   -            db-3 is down.
+                More alerts are firing; see `holdfast get alerts`.
+                """);
+    }
+
+    @Test
+    void statusWorksWithoutTheControlServices() {
+        cli.on("GET /status", STATUS).on("GET /clusters/db/replication", 503, "{'title': 'Down'}");
+
+        Result result = cli.run("status db").assertExit(ExitCode.OK);
+
+        assertThat(result.out()).contains("h2:5432   unknown\n").doesNotContain("Cluster web", "No alerts");
+        assertThat(result.err()).contains("warning: cannot show replication: Down", "warning: cannot show alerts");
+        cli.run("status other").assertExit(ExitCode.NOT_FOUND);
+    }
+
+    @Test
+    void getReadsAllPagesInEachFormat() {
+        cli.on("GET /regions?limit=1000", "{'items': [{'id': 'eu', 'zones': ['a', 'b'], 'nodes': 12}], 'next': 'e u'}")
+                .on("GET /regions?limit=1000&after=e%20u", "{'items': [{'id': 'us', 'displayName': 'USA'}]}");
+
+        assertThat(cli.run("get regions").out()).isEqualTo("""
+                ID   NAME   ZONES   NODES
+                eu   -      a, b    12
+                us   USA    -       -
+                """);
+        assertThat(Json.parse(cli.run("get region -o json").out())
+                        .at("/items/1/id")
+                        .asString())
+                .isEqualTo("us");
+        assertThat(cli.run("get Region -o yaml").out()).startsWith("items:\n  - id: eu\n");
+    }
+
+    @Test
+    void getReportsATruncatedList() {
+        cli.on(
+                "GET /failovers?cluster=db&limit=2",
+                "{'items': [{'id': 'new', 'outage': 'PT1M1.788807S'}, {'id': 'old'}], 'next': '5'}");
+
+        Result result = cli.run("get failovers --cluster db --limit 1").assertExit(ExitCode.OK);
+
+        assertThat(result.out()).contains("new", " 61.788s ").doesNotContain("old");
+        assertThat(result.err()).contains("Showing the first 1 failovers");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get regions --cluster db",
+                "get backups",
+                "get widgets",
+                "get failovers --export",
+                "get nodes --limit 0",
+                "delete failover x",
+                "delete alert-rule NODE_DOWN",
+                "silence --for 1h --reason x",
+                "silence 7 --rule NODE_DOWN --for 1h --reason x",
+                "wait cluster db",
+                "events --since 5",
+                "stats"
+            })
+    void rejectsInvalidArgumentsWithoutARequest(String commandLine) {
+        assertThat(cli.run(commandLine).assertExit(ExitCode.USAGE).err()).startsWith("error: ");
+        assertThat(cli.requests).isEmpty();
+    }
+
+    @Test
+    void describeShowsWhatIsAvailableWithoutControlCharacters() {
+        cli.on("GET /nodes/n", "{'id': 'n', 'labels': {}, 'detail': '', 'adminState': 'ENABLED'}")
+                .on("GET /nodes/n/health", """
+                        {'reason': 'got \\u001b[2J', 'observers': [{'observer': 'o', 'lastProbe': {'outcome': 'REFUSED'}}],
+                         'checks': [{'name': 'a', 'startedAt': '2026-03-01T12:00:00.5Z'}, {'name': 'b'}]}""")
+                .on("GET /journal?node=n&limit=10", 503, "{'title': 'Down'}");
+
+        Result result = cli.run("describe node n").assertExit(ExitCode.OK);
+
+        assertThat(result.out()).isEqualTo("""
+                id:         n
+                adminState: ENABLED
+                healthDetails:
+                  reason: got ?[2J
+                  observers:
+                    - observer: o
+                      lastProbe:
+                        outcome: REFUSED
+                  checks:
+                    NAME   STARTED-AT
+                    a      2026-03-01T12:00:00Z
+                    b      -
+                """);
+        assertThat(result.err()).contains("cannot show events: Down");
+    }
+
+    @Test
+    void eventsAreShownOldestFirst() {
+        cli.on(
+                "GET /journal?node=n&type=A&type=B&from=2026-03-01T11%3A00%3A00Z&limit=1000",
+                "{'items': [" + event(2) + "," + event(1) + "]}");
+
+        assertThat(cli.run("events --node n --type a,b --since 1h")
+                        .assertExit(ExitCode.OK)
+                        .out())
+                .matches("2026-03-01T12:00:00.123Z +T +- +m1\n.*m2\n");
+    }
+
+    @Test
+    void followResumesAfterTheLastCompleteEvent() {
+        String stream = "GET /journal/stream?cluster=db&after=";
+        cli.on("GET /journal?limit=1", "{'items': [" + event(5) + "]}")
+                .on("GET /journal?cluster=db&limit=20", "{'items': [" + event(3) + "]}")
+                .on(
+                        stream + 5,
+                        "retry:1000\n\nid:6\nevent:journal\ndata:" + event(6)
+                                + "\n\nid:8\n:alive\n\nid:9\nevent:journal\ndata:{")
+                .on(stream + 8, 503, "{'title': 'Down'}")
+                .on(stream + 8, "id:9\nevent:journal\ndata:" + event(9) + "\n\nid:20\nevent:gap\ndata:{}\n\n")
+                .on(stream + 20, 401, "{'title': 'Revoked'}");
+
+        Result result = cli.run("events --follow --cluster db -o json").assertExit(ExitCode.DENIED);
+
+        assertThat(result.out().replace('"', '\'').lines()).containsExactly(event(3), event(6), event(9));
+        assertThat(result.err()).contains("reconnecting: Down", "Reconnected", "after revision 9; resuming after 20");
+    }
+
+    @Test
+    void followEndsWhenItsOutputIsClosed() {
+        cli.on("GET /journal?limit=1", "{'items': []}")
+                .on("GET /journal?limit=20", "{'items': []}")
+                .on("GET /journal/stream?after=0", "id:1\nevent:journal\ndata:" + event(1) + "\n\n");
+        Writer closed = new FilterWriter(Writer.nullWriter()) {
+            @Override
+            public void write(String text, int offset, int length) throws IOException {
+                throw new IOException("Broken pipe");
+            }
+        };
+
+        cli.run(closed, "events", "--follow").assertExit(ExitCode.OK);
+
+        assertThat(cli.targets()).endsWith("GET /journal/stream?after=0");
+    }
+
+    @Test
+    void completionCoversCommandsOptionsAndKinds() {
+        assertThat(cli.run("completion").assertExit(ExitCode.OK).out())
+                .contains("complete -F _complete_holdfast", "switchover", "--allow-data-loss", "dr-plans", "yaml");
+    }
+
+    @Test
+    void cacheTrainingRunsAllOfItsCommands() {
+        assertThatNoException().isThrownBy(() -> CacheTraining.main(new String[0]));
+    }
+}

@@ -1,0 +1,160 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cli.TestRun.Result;
+import dev.holdfast.cli.exit.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ManifestTest {
+
+    @RegisterExtension
+    final TestRun cli = new TestRun();
+
+    private static final String REGION = "{'id': 'eu', 'zones': ['a'], 'nodes': 3, 'version': 7}";
+
+    @Test
+    void appliesADirectoryInDependencyOrder(@TempDir Path directory) throws IOException {
+        Files.writeString(
+                directory.resolve("a.yaml"), "kind: Cluster\nid: web\n---\nkind: Region\nid: eu\nzones: [a]\n---\n");
+        Files.writeString(directory.resolve("b.json"), "{\"kind\": \"Region\", \"id\": \"us\", \"zones\": [\"b\"]}");
+        Files.writeString(directory.resolve("README.md"), "Not a manifest");
+        cli.on("GET /regions/eu", REGION)
+                .on("PUT /regions/eu", REGION.replace("3", "4"))
+                .on("GET /regions/us", "{'id': 'us', 'zones': ['a'], 'version': 1}")
+                .on("PUT /regions/us", "{'id': 'us', 'zones': ['b'], 'version': 9}")
+                .on("PUT /clusters/web", 201, "{'id': 'web', 'version': 10}");
+
+        Result result = cli.run("apply -f " + directory).assertExit(ExitCode.OK);
+
+        assertThat(result.out()).isEqualTo("region/eu unchanged\nregion/us configured\ncluster/web created\n");
+        assertThat(cli.requests.get(1).body()).isEqualTo("{'zones':['a']}");
+    }
+
+    @Test
+    void stopsAtTheFirstRejectedManifest() {
+        cli.input = "kind: Region\nid: eu\n---\nkind: Cluster\nid: web\n";
+        cli.on("PUT /regions/eu", 422, "{'title': 'Invalid'}");
+
+        assertThat(cli.run("apply -f -").assertExit(ExitCode.REJECTED).err())
+                .startsWith("error: region/eu (stdin:1): Invalid");
+        assertThat(cli.targets()).containsExactly("GET /regions/eu", "PUT /regions/eu");
+    }
+
+    @Test
+    void explainsThatADryRunLacksEarlierResources() {
+        cli.input = "kind: Region\nid: eu\n---\nkind: Cluster\nid: web\n";
+        cli.on("PUT /regions/eu?dryRun=true", 201, REGION)
+                .on("PUT /clusters/web?dryRun=true", 422, "{'title': 'No eu'}");
+
+        Result result = cli.run("apply --dry-run -f -").assertExit(ExitCode.REJECTED);
+
+        assertThat(result.out()).isEqualTo("region/eu created (dry run)\n");
+        assertThat(result.err()).contains("earlier manifests would create");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kind: Failover;id: x                   | stdin:4: `kind` must be one of Region, Host
+            - a list                               | stdin:4: `kind` must be one of
+            kind: Region                           | stdin:4: `id` is required
+            kind: Region;id: eu                    | region/eu is declared twice, in stdin:1 and stdin:4
+            kind: Region;id: us;id: ap             | stdin:6: Duplicate
+            kind: Region;id: &name us;zones: *name | stdin:6: YAML aliases are not supported
+            kind: Region;authorization: SECRET: x  | stdin:5: mapping values are not allowed here
+            """)
+    void sendsNothingIfAnyManifestIsMalformed(String lines, String message) {
+        cli.input = "kind: Region\nid: eu\n---\n" + lines.replace(';', '\n');
+
+        assertThat(cli.run("apply -f -").assertExit(ExitCode.USAGE).err())
+                .contains(message)
+                .doesNotContain("SECRET");
+        assertThat(cli.requests).isEmpty();
+    }
+
+    @Test
+    void preservesTheSpellingOfScalars() {
+        cli.input = "kind: Region\nid: eu\nlabels: {version: 1.10, mode: 0770, state: ON, count: 3}";
+
+        cli.on("PUT /regions/eu", REGION).run("apply -f -").assertExit(ExitCode.OK);
+
+        assertThat(cli.requests.getLast().body())
+                .isEqualTo("{'labels':{'version':1.10,'mode':'0770','state':'ON','count':3}}");
+    }
+
+    @Test
+    void exportedManifestAppliesTheSameValues() {
+        String labels = Stream.of(
+                        "1e3",
+                        "0770",
+                        "0x1F",
+                        "1.10",
+                        ".inf",
+                        "~",
+                        "null",
+                        "true",
+                        "no",
+                        "",
+                        " a",
+                        "a ",
+                        "***",
+                        "a: b",
+                        "a #b",
+                        "30s",
+                        "a\\nb\\n",
+                        "@a",
+                        "-",
+                        "[a]",
+                        "!a",
+                        "|",
+                        "%a")
+                .map(value -> "'k" + value.hashCode() + "':'" + value + "'")
+                .collect(Collectors.joining(",", "{", "}"));
+        String region = "{'id': 'eu', 'labels': " + labels + ", 'nodes': 3, 'version': 7}";
+        cli.on("GET /regions/eu", region).on("PUT /regions/eu", region);
+
+        cli.input = cli.run("get region eu --export").assertExit(ExitCode.OK).out();
+        cli.run("apply -f -").assertExit(ExitCode.OK);
+
+        assertThat(cli.requests.getLast().body()).isEqualTo("{'labels':" + labels + "}");
+    }
+
+    @Test
+    void diffComparesTheLiveDeclarationWithADryRun() {
+        cli.input = "kind: Region\nid: eu\nzones: [a, b]";
+        cli.on("GET /regions/eu", REGION)
+                .on("PUT /regions/eu?dryRun=true", "{'id': 'eu', 'zones': ['a', 'b'], 'nodes': 3, 'version': 8}")
+                .on("PUT /regions/eu?dryRun=true", REGION);
+
+        assertThat(cli.run("diff -f -").assertExit(ExitCode.DIFFERENT).out()).isEqualTo("""
+                --- live/region/eu
+                +++ applied/region/eu
+                @@ -2,3 +2,4 @@
+                 id: eu
+                 zones:
+                   - a
+                +  - b
+                """);
+        assertThat(cli.run("diff -f -").assertExit(ExitCode.OK).out()).isEmpty();
+    }
+
+    @Test
+    void diffReportsAChangedSecretWithoutShowingIt() {
+        cli.input = "kind: Cluster\nid: web\nrestart: {authorization: SECRET}";
+        String cluster = "{'id': 'web', 'declaration': {'restart': {'authorization': '***'}}, 'version': 7}";
+        cli.on("GET /clusters/web", cluster).on("PUT /clusters/web?dryRun=true", cluster.replace('7', '8'));
+
+        assertThat(cli.run("diff -f -").assertExit(ExitCode.DIFFERENT).out())
+                .contains("Only hidden values")
+                .doesNotContain("SECRET");
+    }
+}
