@@ -3,6 +3,7 @@ package dev.holdfast.quickstart;
 import dev.holdfast.quickstart.control.ControlApiClient;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Digest;
+import dev.holdfast.quickstart.data.OwnerOnlyFile;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseCluster;
 import dev.holdfast.quickstart.database.DatabaseNodes;
@@ -24,6 +25,7 @@ import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,6 +45,9 @@ final class QuickstartStack {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
 
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
+
+    /** Exists while the quickstart is ready. The holdfast command finds the API through it. */
+    private static final String CONTROL_URL_FILE = "control-url";
 
     private final Path home;
     private final DataDirectory data;
@@ -98,6 +103,7 @@ final class QuickstartStack {
 
     /** Starts everything, and returns when every sample node responds through the gateway. */
     void start(boolean useCaches) throws IOException, InterruptedException, SQLException, ProcessFailedException {
+        Files.deleteIfExists(data.file(CONTROL_URL_FILE)); // Left by a launcher that was killed.
         progress.print("preparing PostgreSQL in " + data.root());
         EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
         start(List.of(store.processDefinition()));
@@ -143,6 +149,7 @@ final class QuickstartStack {
             database.awaitConnection(secrets.get(Secrets.DATABASE), TRAFFIC_TIMEOUT);
             start(List.of(LedgerProcess.definition(jar, data, secrets, ports)));
         }
+        OwnerOnlyFile.write(data.file(CONTROL_URL_FILE), controlUrl() + System.lineSeparator());
         progress.print("ready");
     }
 
@@ -230,6 +237,7 @@ final class QuickstartStack {
                 DatabaseNodes.names(),
                 List.of(EmbeddedStore.PROCESS)));
         supervisor.close();
+        Files.deleteIfExists(data.file(CONTROL_URL_FILE));
         data.close();
     }
 
@@ -244,19 +252,29 @@ final class QuickstartStack {
         return layout.isMultiRegion() ? multiRegionExamples() : singleRegionExamples();
     }
 
+    /**
+     * The function names this quickstart. Otherwise a pasted command would go to the installation in the user's
+     * {@code HOLDFAST_SERVER}.
+     */
+    private String introduction() {
+        return """
+            Things to try in another terminal. In each terminal, first point the holdfast command at this quickstart:
+                 holdfast() { '%s' --quickstart '%s' "$@"; }
+                 holdfast status
+            """.formatted(home.resolve("holdfast"), data.root());
+    }
+
     private String multiRegionExamples() throws IOException {
         String hook = secrets.get(Secrets.RESTART_HOOK);
         String region = layout.regionNames().getFirst();
         return """
 
-            Things to try in another terminal:
-
+            %3$s
             1. Watch which node and region serve each request:
                  while sleep 0.2; do curl -sS %1$s/; done
-            2. Evacuate region %4$s, follow the progress, and then fail back:
-                 %3$s-H 'Content-Type: application/json' %2$s/api/v1/regions/%4$s/evacuations -d '{"plan": {"hold": "5s"}}'
-                 %3$s%2$s/api/v1/evacuations
-                 %3$s-H 'Content-Type: application/json' %2$s/api/v1/evacuations/%4$s-1/failback -d '{}'
+            2. Evacuate region %4$s, and then fail back:
+                 holdfast evacuate %4$s --hold 5s --wait
+                 holdfast failback %4$s --wait
             3. Kill all processes in region %4$s, and then restart them:
                  curl -s -X POST '%5$s'
                  curl -s -X POST '%6$s'
@@ -268,13 +286,13 @@ final class QuickstartStack {
             """.formatted(
                 gatewayUrl(),
                 controlUrl(),
-                authorizedCurlCommand(),
+                introduction(),
                 region,
                 RestartHookServer.regionUrl(ports.restartHook(), region, "kill", hook),
                 RestartHookServer.regionUrl(ports.restartHook(), region, "start", hook),
                 data.file("logs"),
                 data.root(),
-                layout.database() ? databaseExamples(authorizedCurlCommand()) : "",
+                layout.database() ? databaseExamples() : "",
                 connectionHints()).stripTrailing();
     }
 
@@ -288,28 +306,21 @@ final class QuickstartStack {
                 + ports.databaseReadWrite() + " -U " + DatabaseNodes.USER + " -d postgres";
     }
 
-    private String authorizedCurlCommand() throws IOException {
-        return "curl -s -H 'Authorization: Bearer " + secrets.get(Secrets.ADMIN) + "' ";
-    }
-
     private String singleRegionExamples() throws IOException {
-        String authorizedCurl = authorizedCurlCommand();
         String node = SampleNodes.name(1);
         String pid = supervisor.pid(node).map(String::valueOf).orElse("PID");
         String restart = RestartHookServer.url(ports.restartHook(), node, secrets.get(Secrets.RESTART_HOOK));
         return """
 
-            Things to try in another terminal:
-
+            %3$s
             1. Watch which node serves each request:
                  while sleep 0.2; do curl -sS %1$s/; done
             2. Kill a node; no request fails. Check its health, and then restart it:
                  kill -9 %4$s
-                 %3$s%2$s/api/v1/nodes/%5$s/health
+                 holdfast describe node %5$s
                  curl -s -X POST '%6$s'
-            3. Start a rolling restart, and follow the progress:
-                 %3$s-X POST %2$s/api/v1/clusters/sample/rolling-restart
-                 %3$s'%2$s/api/v1/operations?cluster=sample'
+            3. Restart the nodes in turn:
+                 holdfast restart sample --wait
             %9$s
             %10$s
             API:         %2$s/swagger-ui.html
@@ -318,38 +329,35 @@ final class QuickstartStack {
             """.formatted(
                 gatewayUrl(),
                 controlUrl(),
-                authorizedCurl,
+                introduction(),
                 pid,
                 node,
                 restart,
                 data.file("logs"),
                 data.root(),
-                layout.database() ? databaseExamples(authorizedCurl) : "",
+                layout.database() ? databaseExamples() : "",
                 connectionHints()).stripTrailing();
     }
 
-    private String databaseExamples(String authorizedCurl) throws IOException {
+    private String databaseExamples() throws IOException {
         return """
 
             4. Watch the ledger, which writes to the PostgreSQL cluster "db", and start a switchover:
-                 tail -f '%3$s'
-                 %2$s-X POST %1$s/api/v1/clusters/db/switchover
+                 tail -f '%1$s'
+                 holdfast switchover db --wait
             5. Kill the current primary. A standby takes over, and no acknowledged row is lost. Read the report:
-                 kill -9 "$(head -n 1 '%4$s'/"$(%2$s%1$s/api/v1/clusters/db/primary | sed 's/.*"primary":"\\([^"]*\\)".*/\\1/')"/data/postmaster.pid)"
-                 %2$s%1$s/api/v1/failovers
-            6. Drop a table, and restore the database to the time before. Wait for the restore, and count the rows:
-                 %5$s
+                 kill -9 "$(head -n 1 '%2$s'/"$(holdfast get nodes --cluster db | awk '/PRIMARY/ {print $1}')"/data/postmaster.pid)"
+                 holdfast get failovers
+            6. Drop a table, restore the database to the time before, and count the rows:
+                 %3$s
                  sql 'CREATE TABLE public.orders AS SELECT generate_series(1, 1000) AS id'
-                 before=$(sql 'SELECT to_json(now())') && sql 'DROP TABLE orders'
-                 %2$s-H 'Content-Type: application/json' %1$s/api/v1/restores -d '{"cluster": "db", "confirm": "db", "target": {"time": '"$before"'}}'; echo
-                 until %2$s%1$s/api/v1/restores'?limit=1' | grep -oE '"outcome":"[^"]*"|"items":\\[]'; do sleep 2; done
+                 before=$(sql 'SELECT now()') && sql 'DROP TABLE orders'
+                 holdfast restore db --time "$before" --confirm db --wait
                  sql 'SELECT count(*) FROM orders'
             7. Read the runbook of the sample DR plan, and check whether the plan would succeed:
-                 %2$s%1$s/api/v1/dr-plans/%6$s/runbook
-                 %2$s%1$s/api/v1/dr-plans/%6$s/readiness
+                 holdfast runbook %4$s
+                 holdfast drill %4$s --wait
             """.formatted(
-                        controlUrl(),
-                        authorizedCurl,
                         data.logFile(LedgerProcess.NAME),
                         data.root(),
                         SqlCommand.shellFunction(

@@ -52,6 +52,7 @@ class QuickstartLifecycleIT {
             assertThat(first.launcher().exitValue()).isZero();
             assertThat(running).noneMatch(ProcessHandle::isAlive);
             assertThat(first.processes()).isEmpty();
+            assertThat(new HoldfastCommand(first).run("status", "", 6).err()).contains("no quickstart is ready");
         }
         try (RunningQuickstart second = RunningQuickstart.start(directory.resolve("the data"), ports)) {
             assertThat(second.token()).isEqualTo(token);
@@ -63,6 +64,8 @@ class QuickstartLifecycleIT {
                     .isEqualTo("z");
             assertThat(second.processes()).containsKeys("db-1", "db-2", "db-3", "ledger");
             runSuggestedCommands(second);
+            runOtherCommands(second);
+            handleAlert(second);
             List<ProcessHandle> running = second.launcher().descendants().toList();
             second.launcher().destroyForcibly().waitFor();
             await("all processes exit after the launcher is killed")
@@ -75,46 +78,88 @@ class QuickstartLifecycleIT {
     private static void runSuggestedCommands(RunningQuickstart quickstart) throws Exception {
         List<String> lines = quickstart.suggestedCommands();
         assertThat(lines).hasSize(18);
-        String watchCommand = lines.get(0);
+        String setup = lines.get(0) + "\n";
+        assertThat(shell(setup + lines.get(1))).contains("Cluster db", "PRIMARY", "node-4");
+        String watchCommand = lines.get(2);
         assertThat(watchCommand).startsWith("while sleep 0.2; do ").endsWith("; done");
         assertThat(shell(watchCommand.replace("while sleep 0.2", "for time in 1 2 3")))
                 .contains("node-");
 
-        shell(lines.get(1));
-        await("the response shows that the node is unhealthy")
-                .atMost(Duration.ofSeconds(20))
-                .until(() -> shell(lines.get(2)).contains("UNHEALTHY"));
         shell(lines.get(3));
+        await("the description shows that the node is unhealthy")
+                .atMost(Duration.ofSeconds(20))
+                .until(() -> shell(setup + lines.get(4)).matches("(?s).*\nhealth: +UNHEALTHY\n.*"));
+        shell(lines.get(5));
         await("the node is back in rotation")
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> quickstart.control().isInRotation("node-1"));
 
-        await("the rolling restart starts")
-                .atMost(Duration.ofSeconds(20))
-                .until(() -> shell(lines.get(4)).contains("ROLLING_RESTART"));
-        await("all four nodes are restarted")
-                .atMost(Duration.ofMinutes(2))
-                .until(() -> shell(lines.get(5)).contains("SUCCEEDED"));
+        assertThat(shellWhenAccepted(setup, lines.get(6))).containsPattern("node-4.*\n(.*\n)*operation/\\S+ SUCCEEDED");
 
-        shell(lines.get(6).replace("tail -f", "test -f"));
-        await("the switchover starts")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> shell(lines.get(7)).contains("SWITCHOVER"));
+        shell(lines.get(7).replace("tail -f", "test -f"));
+        assertThat(shellWhenAccepted(setup, lines.get(8))).contains("COMPLETED", "data loss: no acknowledged write");
         awaitCompleted(quickstart, "SWITCHOVER");
-        assertThat(shell(lines.get(9))).contains("SWITCHOVER");
 
-        shell(lines.get(8));
+        shell(setup + lines.get(9));
         awaitCompleted(quickstart, "AUTOMATIC_FAILOVER");
+        assertThat(shell(setup + lines.get(10))).contains("SWITCHOVER", "AUTOMATIC_FAILOVER");
 
-        assertThat(shell(lines.get(16))).contains("promote");
-        assertThat(shell(lines.get(17))).contains("promote", "READY");
+        quickstart.databaseControl().awaitHealthy(Duration.ofMinutes(2));
+        assertThat(shell(setup + lines.get(16))).contains("promote");
+        assertThat(shell(setup + lines.get(17))).contains("promote", "SUCCEEDED", "RTO INCONCLUSIVE");
         // The target is two timelines after the backup, because of the preceding switchover and failover.
-        assertThat(assertTimeoutPreemptively(
-                        Duration.ofMinutes(3), () -> shell(String.join("\n", lines.subList(10, 16)))))
+        assertThat(shell(setup + String.join("\n", lines.subList(11, 16))))
                 .contains("Restored backup")
                 .endsWith("1000\n");
         JsonNode restore = quickstart.control().get("/api/v1/restores").at("/items/0");
         assertThat(restore.path("state").asString()).isEqualTo("SUCCEEDED");
+    }
+
+    /** Runs the commands that start work and are not among the suggestions, and applies every example as it is. */
+    private static void runOtherCommands(RunningQuickstart quickstart) throws Exception {
+        HoldfastCommand holdfast = new HoldfastCommand(quickstart);
+        holdfast.run("drain node-2 --wait");
+        assertThat(quickstart.control().isInRotation("node-2")).isFalse();
+        holdfast.run("enable node-2 --wait");
+        assertThat(quickstart.control().isInRotation("node-2")).isTrue();
+
+        quickstart.databaseControl().awaitHealthy(Duration.ofMinutes(2));
+        String formerPrimary = quickstart.databaseControl().primaryNode();
+        assertThat(holdfast.run("failover db --reason test --wait")).contains("COMPLETED", "replaced " + formerPrimary);
+        assertThat(holdfast.run("events --cluster db --type PRIMARY_CHANGED --limit 1"))
+                .contains(quickstart.databaseControl().primaryNode());
+
+        holdfast.run("apply -f examples/region.yaml");
+        assertThat(holdfast.run("evacuate remote --stages 100 --hold 0s --wait"))
+                .contains("EVACUATED");
+        assertThat(holdfast.run("failback remote --wait")).contains("ENDED");
+
+        // Last, because nothing listens on the addresses in these files.
+        assertThat(holdfast.run("apply -f examples -f examples/templates"))
+                .contains("region/remote unchanged", "cluster/orders created", "application/shop created");
+        assertThat(holdfast.run("diff -f examples -f examples/templates")).isEmpty();
+    }
+
+    /** Requires the example cluster {@code orders}, which has no servers. */
+    private static void handleAlert(RunningQuickstart quickstart) throws Exception {
+        HoldfastCommand holdfast = new HoldfastCommand(quickstart);
+        holdfast.run("apply -f -", "{kind: AlertRule, id: CLUSTER_DOWN, pendingPeriod: 0s}", 0);
+        String alerts = "/api/v1/alerts?cluster=orders&rule=CLUSTER_DOWN";
+        String id = await("the cluster without servers raises an alert")
+                .atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> quickstart.control().get(alerts).at("/items/0/id").asString(""),
+                        found -> !found.isEmpty());
+        assertThat(holdfast.run("status orders")).contains("CLUSTER_DOWN");
+
+        holdfast.run("acknowledge " + id);
+        holdfast.run("silence " + id + " --for 1h --reason test");
+        String silence =
+                quickstart.control().get(alerts).at("/items/0/silencedBy/0").asString();
+        assertThat(holdfast.run("get alerts --cluster orders"))
+                .containsPattern("CLUSTER_DOWN .* admin +" + silence + " ");
+        holdfast.run("delete silence " + silence);
+        assertThat(quickstart.control().get("/api/v1/silences").path("items")).isEmpty();
     }
 
     /** Checks only the latest report, because the list may contain earlier ones. */
@@ -133,11 +178,20 @@ class QuickstartLifecycleIT {
                 });
     }
 
+    /** Repeats a command while the API rejects it (exit code 3), as it does until the previous step has settled. */
+    private static String shellWhenAccepted(String setup, String line) throws IOException, InterruptedException {
+        return shell(
+                setup + "until " + line + "; do [ $? = 3 ] && [ $((tries += 1)) -lt 30 ] || exit 1; sleep 1; done");
+    }
+
     private static String shell(String line) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("/bin/sh", "-c", line)
                 .redirectErrorStream(true)
                 .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = assertTimeoutPreemptively(
+                Duration.ofMinutes(3),
+                () -> new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8),
+                line);
         assertThat(process.waitFor()).as(line + " printed " + output).isZero();
         return output;
     }

@@ -1,0 +1,86 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The holdfast script against the default quickstart. {@link QuickstartLifecycleIT} runs the slow commands. */
+@ExtendWith(DefaultQuickstart.class)
+class CommandLineIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final RunningQuickstart quickstart;
+    private final HoldfastCommand holdfast;
+
+    CommandLineIT(RunningQuickstart quickstart) {
+        this.quickstart = quickstart;
+        this.holdfast = new HoldfastCommand(quickstart);
+    }
+
+    @Test
+    void appliesTheExamples() throws Exception {
+        String manifests = readExamples();
+        assertThat(holdfast.run("diff -f -", manifests, 1).out()).contains("+++ applied/cluster/web");
+
+        String created = holdfast.run("apply -f -", manifests, 0).out();
+        try {
+            assertThat(created.lines()).contains("cluster/web created", "alert-rule/REPLICATION_LAG configured");
+            assertThat(holdfast.run("diff -f -", manifests, 0).out()).isEmpty();
+            await("the example cluster serves")
+                    .atMost(TIMEOUT)
+                    .until(() -> quickstart.control().isInRotation("web-1"));
+        } finally {
+            for (String line : created.lines()
+                    .filter(each -> each.endsWith(" created"))
+                    .toList()
+                    .reversed()) {
+                quickstart.control().delete("/api/v1/" + line.replace("/", "s/").replace(" created", ""));
+            }
+            quickstart.control().put("/api/v1/alert-rules/REPLICATION_LAG", "{}");
+        }
+    }
+
+    /** Returns the manifests with the ports of this quickstart. */
+    private String readExamples() throws IOException {
+        StringJoiner manifests = new StringJoiner("---\n");
+        try (Stream<Path> files = Files.list(RunningQuickstart.home().resolve("examples"))) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".yaml")).toList()) {
+                manifests.add(Files.readString(file));
+            }
+        }
+        return manifests
+                .toString()
+                .replace("127.0.0.1:8081", URI.create(quickstart.node("node-1")).getAuthority())
+                .replace("127.0.0.1:8082", URI.create(quickstart.node("node-2")).getAuthority());
+    }
+
+    @Test
+    void exportedClustersApplyUnchanged() throws Exception {
+        String exported = holdfast.run("get clusters --export");
+
+        assertThat(exported).contains("***").doesNotContain(quickstart.secret("restart-hook"));
+        assertThat(holdfast.run("apply -f -", exported, 0).out())
+                .contains("cluster/db unchanged", "cluster/sample unchanged");
+    }
+
+    @Test
+    void showsTheStatusAndExplainsARejection() throws Exception {
+        quickstart.databaseControl().awaitHealthy(TIMEOUT);
+
+        assertThat(holdfast.run("status db"))
+                .contains("primary " + quickstart.databaseControl().primaryNode())
+                .containsPattern("STANDBY .* \\d+ (B|KiB)\n");
+        assertThat(holdfast.run("switchover db --to node-1", "", 3).err()).contains("target: ", "node-1");
+    }
+}
