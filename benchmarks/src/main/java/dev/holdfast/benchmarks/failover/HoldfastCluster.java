@@ -12,6 +12,7 @@ import dev.holdfast.endtoend.WriteTraffic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
@@ -49,6 +50,11 @@ final class HoldfastCluster implements ClusterUnderTest {
     @Override
     public String name() {
         return NAME;
+    }
+
+    /** Returns the environment variables that point the {@code holdfast} command at this installation. */
+    Map<String, String> commandEnvironment() throws IOException {
+        return suite.control().commandEnvironment();
     }
 
     /** Acknowledges earlier failovers as an operator would, because only a few per hour run automatically. */

@@ -45,6 +45,8 @@ final class PatroniCluster implements ClusterUnderTest {
 
     static final Path PATRONI = Path.of("/usr/bin/patroni");
 
+    private static final Path PATRONICTL = Path.of("/usr/bin/patronictl");
+
     private static final Path ETCD = Path.of("/usr/bin/etcd");
 
     private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
@@ -76,7 +78,7 @@ final class PatroniCluster implements ClusterUnderTest {
     /** Describes what must be installed. Empty if nothing is missing. */
     static Optional<String> missingPrerequisite() {
         return ExternalPrograms.missingPrerequisite(
-                "patroni python3-etcd etcd-server haproxy postgresql", PATRONI, ETCD, HAPROXY, POSTGRES);
+                "patroni python3-etcd etcd-server haproxy postgresql", PATRONI, PATRONICTL, ETCD, HAPROXY, POSTGRES);
     }
 
     static PatroniCluster start(Path directory) throws Exception {
@@ -187,6 +189,12 @@ final class PatroniCluster implements ClusterUnderTest {
         networks.forEach((node, network) -> text.append("  server %s %s:%d maxconn 100 check port %d%n"
                 .formatted(node, network.innerAddress(), SERVER_PORT, API_PORT)));
         return text.toString();
+    }
+
+    /** Returns the command that lists the members with their roles and lag. */
+    List<String> listCommand() {
+        Path configuration = directory.resolve(NODES.getFirst() + ".yml");
+        return List.of(PATRONICTL.toString(), "--config-file", configuration.toString(), "list");
     }
 
     private Path data(String node) {

@@ -1,4 +1,4 @@
-/** Measures the write outage and data loss of a PostgreSQL cluster when its primary fails. */
+/** Compares PostgreSQL clusters of Holdfast and Patroni: the cost of losing the primary, and the status commands. */
 @NullMarked
 package dev.holdfast.benchmarks.failover;
 

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,11 @@ public final class ControlApi {
     ControlApi(String baseUrl, String token) {
         this.baseUrl = baseUrl;
         this.token = token;
+    }
+
+    /** Returns the environment variables that point the {@code holdfast} command at this API. */
+    public Map<String, String> commandEnvironment() {
+        return Map.of("HOLDFAST_SERVER", baseUrl, "HOLDFAST_TOKEN", token);
     }
 
     public JsonNode get(String path) throws IOException, InterruptedException {
