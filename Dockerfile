@@ -18,11 +18,12 @@ WORKDIR /source
 COPY --from=sources /source ./
 RUN set -e; \
     modules="gateway-service health-service failover-service region-service node-agent"; \
-    ./mvnw -B -ntp -q -Dquick -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,)" -am package; \
+    ./mvnw -B -ntp -q -Dquick -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),cli" -am package; \
     for module in $modules; do \
       java -Djarmode=tools -jar "$module/target/$module.jar" extract --layers \
         --application-filename application.jar --destination "/layers/$module"; \
     done; \
+    mkdir /layers/cli; cp -r cli/target/cli.jar cli/target/lib /layers/cli; \
     javac -d /layers/sample-node quickstart-launcher/src/main/java/dev/holdfast/quickstart/node/SampleNode.java; \
     rm -rf ./*/target
 
@@ -64,6 +65,8 @@ CMD ["agent"]
 
 # One of gateway-service, health-service, failover-service and region-service.
 FROM jre AS service
+COPY --from=build /layers/cli/ /opt/holdfast-cli/
+COPY deploy/images/holdfast /usr/local/bin/
 ARG SERVICE=gateway-service
 ENV HOLDFAST_COMPONENT=${SERVICE}
 COPY --from=build /layers/${SERVICE}/dependencies/ ./

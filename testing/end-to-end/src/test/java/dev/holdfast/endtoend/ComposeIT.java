@@ -34,6 +34,9 @@ class ComposeIT {
             shell.run(UP + " --build");
             Installation first = connect();
             assertGatewayIsConfined();
+            assertThat(shell.run("docker compose exec -T region holdfast status --server http://gateway:9000"
+                            + " --token-file /etc/holdfast/secrets/admin-token"))
+                    .contains("Cluster db", "PRIMARY");
             first.underLoad("docker kill", () -> killAndRestart(first));
             String rows = first.checksum();
             String failover = first.database().latestReport().path("id").asString();
