@@ -1,5 +1,6 @@
 package dev.holdfast.testing;
 
+import java.net.InetAddress;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 /** A minimal OpenID Connect provider on a loopback port, which signs whatever claims a test asks for with RS256. */
 public final class TestIssuer implements AutoCloseable {
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger keyRequests = new AtomicInteger();
     private volatile KeyPair key = newKey();
 
