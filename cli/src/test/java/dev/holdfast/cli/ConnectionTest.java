@@ -49,6 +49,15 @@ class ConnectionTest {
     }
 
     @Test
+    void rejectsAFileWithoutCertificateAuthorities(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("ca.crt"), "");
+        cli.variables.put("HOLDFAST_SERVER", "https://127.0.0.1:1");
+        cli.variables.put("HOLDFAST_CA_CERT", file.toString());
+
+        assertThat(cli.run("status").assertExit(ExitCode.USAGE).err()).contains("--ca-cert", file.toString());
+    }
+
+    @Test
     void requiresExactlyOneRunningQuickstart(@TempDir Path home) throws IOException {
         cli.home = Optional.of(home);
         cli.variables.clear();

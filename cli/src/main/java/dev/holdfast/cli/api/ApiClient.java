@@ -12,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -44,10 +48,13 @@ public final class ApiClient {
             "\n  The change may have been applied. Check `holdfast events` before you repeat it.";
 
     private final Endpoint endpoint;
+    private final Optional<SSLSocketFactory> sockets;
     private final Supplier<String> newIdempotencyKey;
 
-    public ApiClient(Endpoint endpoint, Supplier<String> newIdempotencyKey) {
+    /** @param sockets verifies an HTTPS server; empty for the JDK's certificate authorities */
+    public ApiClient(Endpoint endpoint, Optional<SSLSocketFactory> sockets, Supplier<String> newIdempotencyKey) {
         this.endpoint = endpoint;
+        this.sockets = sockets;
         this.newIdempotencyKey = newIdempotencyKey;
     }
 
@@ -147,6 +154,7 @@ public final class ApiClient {
     private HttpURLConnection open(String method, ApiPath path, String mediaType) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(endpoint.server() + path).toURL().openConnection();
+        sockets.ifPresent(factory -> ((HttpsURLConnection) connection).setSSLSocketFactory(factory));
         connection.setRequestMethod(method);
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
         connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
@@ -185,6 +193,13 @@ public final class ApiClient {
     }
 
     private CommandException connectionFailure(IOException cause, String note) {
+        if (cause instanceof SSLHandshakeException && cause.getCause() instanceof CertificateException) {
+            return new CommandException(
+                    ExitCode.UNAVAILABLE,
+                    "cannot verify the certificate of " + endpoint + ": " + cause.getMessage()
+                            + "\n  Name its certificate authority with --ca-cert, and use a host name that it contains.",
+                    cause);
+        }
         String reason = cause instanceof UnknownHostException
                 ? "unknown host"
                 : Objects.requireNonNullElse(cause.getMessage(), cause.toString());

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.session;
 
 import dev.holdfast.cli.api.ApiClient;
+import dev.holdfast.cli.api.CertificateAuthorities;
 import dev.holdfast.cli.api.Endpoint;
 import dev.holdfast.cli.api.LocalQuickstart;
 import dev.holdfast.cli.exit.CommandException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -22,6 +24,7 @@ public final class Session {
     private static final String SERVER_VARIABLE = "HOLDFAST_SERVER";
     private static final String TOKEN_VARIABLE = "HOLDFAST_TOKEN";
     private static final String TOKEN_FILE_VARIABLE = "HOLDFAST_TOKEN_FILE";
+    private static final String CA_VARIABLE = "HOLDFAST_CA_CERT";
 
     @Option(
             names = "--server",
@@ -37,6 +40,14 @@ public final class Session {
             description =
                     "File that contains the token. Default: " + TOKEN_VARIABLE + " or " + TOKEN_FILE_VARIABLE + ".")
     private @Nullable Path tokenFile;
+
+    @Option(
+            names = "--ca-cert",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description =
+                    "Certificate authorities for HTTPS, in PEM format. Default: " + CA_VARIABLE + ", or the JDK's.")
+    private @Nullable Path authoritiesFile;
 
     @Option(
             names = "--quickstart",
@@ -69,7 +80,11 @@ public final class Session {
         if (api == null) {
             Endpoint endpoint = selectEndpoint();
             terminal().mask(endpoint.token());
-            api = new ApiClient(endpoint, environment.newId());
+            Optional<SSLSocketFactory> sockets = Optional.ofNullable(authoritiesFile)
+                    .or(() -> environment.variable(CA_VARIABLE).map(Path::of))
+                    .filter(_ -> endpoint.server().startsWith("https:"))
+                    .map(CertificateAuthorities::trusting);
+            api = new ApiClient(endpoint, sockets, environment.newId());
         }
         return api;
     }
