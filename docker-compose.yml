@@ -32,7 +32,7 @@ x-holdfast: &holdfast
   <<: *container
   mem_limit: 1g
   environment:
-    HOLDFAST_ACCESS_SERVICETOKEN: $${service-token}
+    HOLDFAST_ACCESS_SERVICETOKENFILE: /etc/holdfast/secrets/service-token
     HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
     HOLDFAST_STORE_PASSWORD: $${store-password}
   volumes:
@@ -77,11 +77,12 @@ services:
     build: {context: ., target: node-agent, args: *base-images}
     # The gateway and the database nodes each get a volume with the token hashes and only their own secret.
     # Prometheus gets only its token, and runs as another user.
+    # To rotate the tokens: docker compose run --rm -e ROTATE=1 secrets
     command:
       - sh
       - -ec
       - |
-        generate-secrets /etc/holdfast/secrets
+        generate-secrets $${ROTATE:+--rotate} /etc/holdfast/secrets
         cd /etc/holdfast/secrets
         install -C -m 600 -- *-sha256 gateway-token ../gateway-secrets
         install -C -m 600 -- *-sha256 postgres-password ../database-secrets
@@ -172,7 +173,7 @@ services:
     # The gateway reads the routing feed, and has no access to the store.
     networks: [default]
     environment:
-      HOLDFAST_ACCESS_SERVICETOKEN: $${gateway-token}
+      HOLDFAST_ACCESS_SERVICETOKENFILE: /etc/holdfast/secrets/gateway-token
     volumes: [*settings, "gateway-secrets:/etc/holdfast/secrets:ro", "gateway:/var/lib/holdfast"]
     ports:
       - 127.0.0.1:${HOLDFAST_HTTP_PORT:-8080}:8080

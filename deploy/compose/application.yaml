@@ -6,13 +6,13 @@ spring:
 holdfast:
   access:
     tokens:
-      - {name: admin, sha256: "${admin-token-sha256}", scopes: [admin]}
-      - {name: read, sha256: "${read-token-sha256}", scopes: [read]}
-      - {name: metrics, sha256: "${metrics-token-sha256}", scopes: [metrics]}
-      - {name: service, sha256: "${service-token-sha256}", scopes: [service]}
-      - {name: gateway, sha256: "${gateway-token-sha256}", scopes: [gateway]}
-      - {name: gateway-stats, sha256: "${gateway-stats-token-sha256}", scopes: [gateway-stats]}
-      - {name: node-control, sha256: "${node-control-token-sha256}", scopes: [node-control]}
+      - {name: admin, sha256-file: /etc/holdfast/secrets/admin-token-sha256, scopes: [admin]}
+      - {name: read, sha256-file: /etc/holdfast/secrets/read-token-sha256, scopes: [read]}
+      - {name: metrics, sha256-file: /etc/holdfast/secrets/metrics-token-sha256, scopes: [metrics]}
+      - {name: service, sha256-file: /etc/holdfast/secrets/service-token-sha256, scopes: [service]}
+      - {name: gateway, sha256-file: /etc/holdfast/secrets/gateway-token-sha256, scopes: [gateway]}
+      - {name: gateway-stats, sha256-file: /etc/holdfast/secrets/gateway-stats-token-sha256, scopes: [gateway-stats]}
+      - {name: node-control, sha256-file: /etc/holdfast/secrets/node-control-token-sha256, scopes: [node-control]}
   services:
     region: http://region:9101
     health: http://health:9201

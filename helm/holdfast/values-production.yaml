@@ -6,6 +6,11 @@ image:
 auth:
   existingSecret: holdfast-tokens
 
+tls:
+  issuer: cert-manager
+  issuerRef: {name: internal-ca, kind: Issuer}
+  requireClientCertificates: true
+
 store:
   external:
     url: jdbc:postgresql://store.example.com:5432/holdfast?sslmode=require

@@ -15,11 +15,32 @@ fullnameOverride: ""
 auth:
   # A Secret with the files that deploy/generate-secrets writes. If empty, the chart generates one and keeps it.
   existingSecret: ""
+  # Increase this to rotate the generated tokens, without restarting a pod. The replaced tokens stay valid until the
+  # next increase. See docs/guides/tokens.md.
+  revision: 1
   # More API tokens, each as {name, sha256, scopes}.
   tokens: []
   # OpenID Connect: issuer, audience, clientId, loginScopes, nameClaim, rolesClaim, readRoles, operateRoles and
   # adminRoles. See docs/guides/oidc.md.
   oidc: {}
+
+# TLS between the services, to the agents, and on the control Service. See docs/guides/tls.md.
+tls:
+  enabled: true
+  # Whether control services and agents require a client certificate in addition to a token.
+  requireClientCertificates: false
+  # Who creates the Secrets with the certificates: helm, cert-manager, or external (you). Tools that only render the
+  # chart, such as Argo CD, cannot keep what helm generated, and need one of the other two.
+  issuer: helm
+  # With cert-manager: an issuer that provides ca.crt, such as {name: internal-ca, kind: Issuer}.
+  issuerRef: {}
+  # With helm: increase this by 1 to replace the certificates and their authority, without restarting a pod.
+  # Certificates are valid for five years.
+  revision: 1
+  # With helm: more certificate authorities to trust, in PEM format, such as that of agents on virtual machines.
+  extraAuthorities: ""
+  # More host names and IP addresses under which clients reach the control Service.
+  controlHosts: []
 
 # Regions by ID, each as the body of PUT /api/v1/regions/{id}. Set `default: null` to omit this one.
 regions:
@@ -41,8 +62,9 @@ drPlans: {}
 alerts:
   # Names this installation in notifications and metrics. Default: the release's name.
   installation: ""
-  # The control Service as operators reach it, for links to the console and the runbooks.
-  externalUrl: http://127.0.0.1:9000
+  # The control Service as operators reach it, for links to the console and the runbooks. Default: port 9000 on
+  # 127.0.0.1, as with kubectl port-forward.
+  externalUrl: ""
   # Receivers by name. Each has a type (alertmanager, webhook or slack), and a url or a urlSecret.
   #   on-call: {type: alertmanager, url: "http://alertmanager-operated.monitoring.svc:9093"}
   #   chat: {type: slack, urlSecret: {name: slack, key: url}, minSeverity: critical}

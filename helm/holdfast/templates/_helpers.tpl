@@ -33,13 +33,26 @@ labels:
 {gateway: 9000, region: 9101, health: 9201, failover: 9301}
 {{- end }}
 
+{{- define "holdfast.scheme" -}}
+{{ .Values.tls.enabled | ternary "https" "http" }}
+{{- end }}
+
+{{/* A name in every server's certificate, because one ServiceMonitor verifies all pods. It is not the name of a Service. */}}
+{{- define "holdfast.metricsHost" -}}
+{{ include "holdfast.fullname" . }}-metrics.{{ .Release.Namespace }}.svc
+{{- end }}
+
+{{- define "holdfast.externalUrl" -}}
+{{ .Values.alerts.externalUrl | default (print (include "holdfast.scheme" .) "://127.0.0.1:9000") }}
+{{- end }}
+
 {{- define "holdfast.controlUrl" -}}
-http://{{ include "holdfast.fullname" . }}-control.{{ .Release.Namespace }}.svc:{{ .Values.gateway.controlService.port }}
+{{ include "holdfast.scheme" . }}://{{ include "holdfast.fullname" . }}-control.{{ .Release.Namespace }}.svc:{{ .Values.gateway.controlService.port }}
 {{- end }}
 
 {{/* The URL of `region` or `failover`, for callers whose token must not pass through a gateway. */}}
 {{- define "holdfast.serviceUrl" -}}
-http://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get (include "holdfast.ports" . | fromYaml) .component }}
+{{ include "holdfast.scheme" .root }}://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get (include "holdfast.ports" . | fromYaml) .component }}
 {{- end }}
 
 {{/* The `installation` label of alerts and series. */}}
@@ -92,18 +105,47 @@ http://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get 
 [admin, read, metrics, service, gateway, agent, gateway-stats, node-control, host-control]
 {{- end }}
 
-{{/* The accepted tokens. Only their hashes reach the pod. */}}
-{{- define "holdfast.tokenEnv" -}}
-{{- range include "holdfast.tokens" . | fromYamlArray }}
-{{ include "holdfast.secretEnv" (list (print (upper . | replace "-" "_") "_TOKEN_SHA256") (include "holdfast.authSecret" $) (print . "-token-sha256")) }}
-{{- end }}
+{{/* The volume with the hashes of the accepted tokens. Of the tokens themselves, it has only `token`, if that is set. */}}
+{{- define "holdfast.tokenVolume" -}}
+- name: holdfast-tokens
+  secret:
+    secretName: {{ include "holdfast.authSecret" .root | quote }}
+    items:
+      {{- range include "holdfast.tokens" . | fromYamlArray }}
+      - {key: {{ . }}-token-sha256, path: {{ . }}-token-sha256}
+      {{- end }}
+      {{- with .token }}
+      - {key: {{ . }}-token, path: token}
+      {{- end }}
 {{- end }}
 
-{{- define "holdfast.tokenConfig" -}}
-tokens:
-  {{- range include "holdfast.tokens" . | fromYamlArray }}
-  - {name: {{ . }}, sha256: {{ printf "${%s_TOKEN_SHA256}" (upper . | replace "-" "_") | quote }}, scopes: [{{ . }}]}
-  {{- end }}
+{{/* The settings for the files of those volumes, which a process reloads. `extraTokens` is optional. */}}
+{{- define "holdfast.credentialsConfig" -}}
+holdfast:
+  access:
+    {{- if .token }}
+    service-token-file: /etc/holdfast/tokens/token
+    {{- end }}
+    tokens:
+      {{- range include "holdfast.tokens" . | fromYamlArray }}
+      - {name: {{ . }}, sha256-file: /etc/holdfast/tokens/{{ . }}-token-sha256, scopes: [{{ . }}]}
+      {{- end }}
+      {{- range .extraTokens }}
+      - {{ toJson . }}
+      {{- end }}
+{{- if .root.Values.tls.enabled }}
+  tls:
+    bundle: internal
+    require-client-certificate: {{ .root.Values.tls.requireClientCertificates }}
+spring:
+  ssl:
+    bundle:
+      pem:
+        internal:
+          reload-on-update: true
+          keystore: {certificate: /etc/holdfast/tls/tls.crt, private-key: /etc/holdfast/tls/tls.key}
+          truststore: {certificate: /etc/holdfast/tls/ca.crt}
+{{- end }}
 {{- end }}
 
 {{/* A ConfigMap with `config` as application.yaml. */}}

@@ -1,15 +1,17 @@
 {{/*
 The metadata and spec of a single-container pod that satisfies the restricted Pod Security profile. Takes:
-  values    the component's values: `pod`, `resources` and `image`, all optional
-  image     the image's name below image.registry
-  config    optional: the content of the component's ConfigMap, which is then mounted
-  template  the name of a template that renders the component's own `container`, `volumes` and `spec`
+  values       the component's values: `pod`, `resources` and `image`, all optional
+  image        the image's name below image.registry
+  config       optional: the content of the component's ConfigMap, which is then mounted
+  certificate  optional: the component whose certificate is mounted at /etc/holdfast/tls
+  template     the name of a template that renders the component's own `container`, `volumes` and `spec`
 */}}
 {{- define "holdfast.pod" -}}
 {{- $image := .root.Values.image }}
 {{- /* Helm removes a key that is set to null. */}}
 {{- $empty := dict "labels" dict "annotations" dict "env" list "volumes" list "volumeMounts" list }}
 {{- $pod := mustMergeOverwrite $empty (deepCopy .root.Values.pod) (.values.pod | default dict) }}
+{{- $certificate := and .root.Values.tls.enabled .certificate }}
 {{- $own := include .template . | fromYaml }}
 {{- with $own.Error }}{{ fail . }}{{ end -}}
 metadata:
@@ -69,29 +71,36 @@ spec:
         {{- if .config }}
         - {name: config, mountPath: /opt/holdfast/config, readOnly: true}
         {{- end }}
+        {{- if $certificate }}
+        - {name: holdfast-tls, mountPath: /etc/holdfast/tls, readOnly: true}
+        {{- end }}
         {{- concat $own.container.volumeMounts $pod.volumeMounts | toYaml | nindent 8 }}
   volumes:
     - {name: tmp, emptyDir: {}}
     {{- if .config }}
     - {name: config, configMap: {name: {{ include "holdfast.name" . }}}}
     {{- end }}
+    {{- with $certificate }}
+    - {name: holdfast-tls, secret: {secretName: {{ include "holdfast.fullname" $.root }}-tls-{{ . }}}}
+    {{- end }}
     {{- concat $own.volumes $pod.volumes | toYaml | nindent 4 }}
 {{- end }}
 
-{{/* Probes of the port named http. Takes the readiness path. */}}
+{{/* Probes of the port named http. Takes a list: the chart's context and the readiness path. */}}
 {{- define "holdfast.probes" -}}
+{{- $scheme := include "holdfast.scheme" (first .) | upper -}}
 startupProbe:
-  httpGet: {path: /actuator/health/liveness, port: http}
+  httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
   periodSeconds: 2
   timeoutSeconds: 5
   failureThreshold: 150
 livenessProbe:
-  httpGet: {path: /actuator/health/liveness, port: http}
+  httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
   periodSeconds: 10
   timeoutSeconds: 5
   failureThreshold: 6
 readinessProbe:
-  httpGet: {path: {{ . }}, port: http}
+  httpGet: {path: {{ last . }}, port: http, scheme: {{ $scheme }}}
   periodSeconds: 3
   timeoutSeconds: 3
 {{- end }}

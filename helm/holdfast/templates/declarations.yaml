@@ -56,7 +56,7 @@ volumes:
 
 {{- /* A Job is immutable, so each change needs a new name. Tools that only render the chart always see revision 1. */}}
 {{- $suffix := list .Release.Revision .Chart.Version .Chart.AppVersion .Values | toJson | sha256sum | trunc 8 }}
-{{- $job := dict "root" . "component" "declare" "suffix" $suffix "secrets" $secrets "values" dict "image" "node-agent" "template" "holdfast.declare.pod" }}
+{{- $job := dict "root" . "component" "declare" "suffix" $suffix "secrets" $secrets "values" dict "certificate" "client" "image" "node-agent" "template" "holdfast.declare.pod" }}
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,9 +1,10 @@
 {{- /* The Services that clients use, and the autoscaler. The gateway's Deployment is in services.yaml. */}}
 {{- $gateway := dict "root" . "component" "gateway" }}
 {{- $values := .Values.gateway }}
+{{- $scheme := include "holdfast.scheme" . }}
 {{- $ports := dict
   "gateway" (list (dict "name" "traffic" "port" $values.service.port "targetPort" "traffic"))
-  "control" (list (dict "name" "http" "port" $values.controlService.port "targetPort" "http"))
+  "control" (list (dict "name" $scheme "appProtocol" $scheme "port" $values.controlService.port "targetPort" "http"))
   "postgres" list }}
 {{- range include "holdfast.listeners" . | fromYaml }}
   {{- $_ := set $ports "postgres" (append $ports.postgres (dict "name" (print "tcp-" .) "port" .)) }}

@@ -6,7 +6,10 @@ kind: Ingress
 metadata:
   {{- include "holdfast.metadata" (dict "root" $ "component" $service) | nindent 2 }}
   annotations:
-    {{- toYaml $ingress.annotations | nindent 4 }}
+    {{- /* Other Ingress controllers follow the name or the appProtocol of the Service's port, or need their own annotation. */}}
+    {{- $https := and (eq $service "control") $.Values.tls.enabled }}
+    {{- $defaults := $https | ternary (dict "nginx.ingress.kubernetes.io/backend-protocol" "HTTPS") dict }}
+    {{- merge dict ($ingress.annotations | default dict) $defaults | toYaml | nindent 4 }}
 spec:
   {{- with $ingress.className }}
   ingressClassName: {{ quote . }}
@@ -25,7 +28,7 @@ spec:
             backend:
               service:
                 name: {{ include "holdfast.fullname" $ }}-{{ $service }}
-                port: {name: {{ eq $service "gateway" | ternary "traffic" "http" }}}
+                port: {name: {{ eq $service "gateway" | ternary "traffic" (include "holdfast.scheme" $) }}}
     {{- end }}
 {{- end }}
 {{- end }}

@@ -2,14 +2,11 @@
 
 {{- define "holdfast.postgres.config" -}}
 holdfast:
-  access:
-    {{- include "holdfast.tokenConfig" . | nindent 4 }}
   agent:
     cluster: {{ quote .id }}
     node: {{ .id }}-${POD_INDEX}
     shutdown-switchover:
       url: {{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
-      token: ${AGENT_TOKEN}
       timeout: {{ .values.switchoverTimeoutSeconds }}s
     postgres:
       {{- /* Pods on different Kubernetes nodes are in different subnets, so the default, samenet, does not match. */}}
@@ -26,30 +23,31 @@ container:
     - {name: postgres, containerPort: 5432}
     - {name: http, containerPort: 9401}
   {{- /* Ready means a writable primary or a streaming standby. That paces rolling updates and evictions. */}}
-  {{- include "holdfast.probes" "/readiness" | nindent 2 }}
+  {{- include "holdfast.probes" (list .root "/readiness") | nindent 2 }}
   env:
     - name: POD_INDEX
       valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
-    {{- include "holdfast.tokenEnv" .root | nindent 4 }}
-    {{- include "holdfast.secretEnv" (list "AGENT_TOKEN" (include "holdfast.authSecret" .root) "agent-token") | nindent 4 }}
     {{- include "holdfast.secretEnv" (list "HOLDFAST_AGENT_POSTGRES_PASSWORD" .values.secret "postgres-password") | nindent 4 }}
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: shared-memory, mountPath: /dev/shm}
+    - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
     {{- if .values.backupClaim }}
     - {name: backups, mountPath: {{ dig "backup" "repository" "directory" "" .values.postgresql | quote }}}
     {{- end }}
 volumes:
   {{- /* Parallel queries need more than the 64 MiB that a container gets by default. */}}
   - {name: shared-memory, emptyDir: {medium: Memory}}
+  {{- include "holdfast.tokenVolume" . | nindent 2 }}
   {{- with .values.backupClaim }}
   - {name: backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
   {{- end }}
 {{- end }}
 
 {{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
-{{- $cluster := dict "root" $ "component" (print "pg-" $id) "id" $id "values" $values }}
-{{- $config := mustMergeOverwrite (include "holdfast.postgres.config" $cluster | fromYaml) ($values.config | default dict) }}
+{{- $cluster := dict "root" $ "component" (print "pg-" $id) "id" $id "values" $values "token" "agent" "certificate" (print "pg-" $id) }}
+{{- $credentials := include "holdfast.credentialsConfig" $cluster | fromYaml }}
+{{- $config := mustMergeOverwrite $credentials (include "holdfast.postgres.config" $cluster | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $cluster (dict "config" $config "image" "node-agent" "template" "holdfast.postgres.pod") }}
 {{- $name := include "holdfast.name" $cluster }}
 ---

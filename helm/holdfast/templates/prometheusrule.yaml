@@ -1,7 +1,7 @@
 {{- if .Values.prometheusRule.enabled }}
 {{- $values := .Values.prometheusRule }}
 {{- $matcher := printf "${1}{installation=%q, namespace=%q, " (include "holdfast.installation" .) .Release.Namespace }}
-{{- $runbooks := print (trimSuffix "/" .Values.alerts.externalUrl) "/runbooks/" }}
+{{- $runbooks := print (trimSuffix "/" (include "holdfast.externalUrl" .)) "/runbooks/" }}
 {{- $unknown := $values.disabledAlerts | default list }}
 {{- $groups := list }}
 {{- range (.Files.Get "files/prometheus-rules.yaml" | fromYaml).groups }}

@@ -1,6 +1,42 @@
-{{- /* A Secret with a random value for each of `keys` that it does not have yet, and the hash of each token. */}}
+{{- /* The hashes of a list of tokens, as the value of a Secret's key. */}}
+{{- define "holdfast.hashes" }}
+  {{- $hashes := list }}
+  {{- range . }}{{ $hashes = append $hashes (sha256sum .) }}{{ end }}
+  {{- join " " $hashes | b64enc | quote }}
+{{- end }}
+
+{{- /*
+The keys of one token. Its previous and next values are accepted too, so pods can load a rotation in any order. Takes
+`name`, the Secret's `existing` data, and `rotate`.
+*/}}
+{{- define "holdfast.generatedToken" }}
+  {{- $values := list }}
+  {{- range list "-previous" "" "-next" }}
+    {{- $values = append $values (get $.existing (print $.name .) | b64dec | default (randAlphaNum 40)) }}
+  {{- end }}
+  {{- if .rotate }}
+    {{- $values = append (rest $values) (randAlphaNum 40) }}
+  {{- end }}
+  {{- range $index, $suffix := list "-previous" "" "-next" }}
+  {{ $.name }}{{ $suffix }}: {{ index $values $index | b64enc | quote }}
+  {{- end }}
+  {{ .name }}-sha256: {{ include "holdfast.hashes" $values }}
+  {{- if eq .name "service-token" }}
+  {{- /* The control services derive these tokens from the service token. */}}
+  {{- range $scope := list "gateway-stats" "node-control" "host-control" }}
+    {{- $derived := list }}
+    {{- range $values }}{{ $derived = append $derived (print $scope ":" . | sha256sum) }}{{ end }}
+  {{ $scope }}-token-sha256: {{ include "holdfast.hashes" $derived }}
+  {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- /* A Secret with a random value for each of `keys` that it does not have yet. */}}
 {{- define "holdfast.generatedSecret" }}
-{{- $existing := (lookup "v1" "Secret" .root.Release.Namespace (include "holdfast.name" .)).data | default dict }}
+{{- $secret := lookup "v1" "Secret" .root.Release.Namespace (include "holdfast.name" .) }}
+{{- $existing := $secret.data | default dict }}
+{{- $revision := int .root.Values.auth.revision }}
+{{- $rotate := gt $revision (dig "metadata" "annotations" "holdfast.dev/token-revision" $revision $secret | int) }}
 ---
 apiVersion: v1
 kind: Secret
@@ -9,18 +45,15 @@ metadata:
   annotations:
     {{- /* The volumes outlive the release, so their passwords must too. */}}
     helm.sh/resource-policy: keep
+    {{- if eq .component "auth" }}
+    holdfast.dev/token-revision: {{ quote $revision }}
+    {{- end }}
 data:
   {{- range .keys }}
-  {{- $value := get $existing . | b64dec | default (randAlphaNum 40) }}
-  {{ . }}: {{ b64enc $value | quote }}
   {{- if hasSuffix "-token" . }}
-  {{ . }}-sha256: {{ sha256sum $value | b64enc | quote }}
-  {{- end }}
-  {{- if eq . "service-token" }}
-  {{- /* The control services derive these tokens from the service token. */}}
-  {{- range list "gateway-stats" "node-control" "host-control" }}
-  {{ . }}-token-sha256: {{ print . ":" $value | sha256sum | sha256sum | b64enc | quote }}
-  {{- end }}
+  {{- include "holdfast.generatedToken" (dict "name" . "existing" $existing "rotate" $rotate) }}
+  {{- else }}
+  {{ . }}: {{ get $existing . | default (randAlphaNum 40 | b64enc) | quote }}
   {{- end }}
   {{- end }}
 {{- end }}

@@ -16,6 +16,15 @@ spec:
     - port: http
       path: /actuator/prometheus
       interval: {{ .Values.serviceMonitor.interval }}
+      {{- if .Values.tls.enabled }}
+      {{- $certificate := include "holdfast.name" (dict "root" . "component" "tls-client") }}
+      scheme: https
+      tlsConfig:
+        serverName: {{ include "holdfast.metricsHost" . }}
+        ca: {secret: {name: {{ $certificate }}, key: ca.crt}}
+        cert: {secret: {name: {{ $certificate }}, key: tls.crt}}
+        keySecret: {name: {{ $certificate }}, key: tls.key}
+      {{- end }}
       authorization:
         credentials: {name: {{ include "holdfast.authSecret" . | quote }}, key: metrics-token}
       {{- /* The labels that the rules and dashboards expect. The job starts as the component, such as pg-orders. */}}

@@ -5,14 +5,10 @@
 {{- $fullname := include "holdfast.fullname" .root }}
 {{- $namespace := .root.Release.Namespace }}
 holdfast:
+  {{- with $values.auth.oidc }}
   access:
-    {{- include "holdfast.tokenConfig" . | nindent 4 }}
-      {{- range $values.auth.tokens }}
-      - {{ toJson . }}
-      {{- end }}
-    {{- with $values.auth.oidc }}
     oidc: {{ toJson . }}
-    {{- end }}
+  {{- end }}
   {{- if eq .component "health" }}
   health:
     observer:
@@ -21,7 +17,7 @@ holdfast:
       declared: {{ .values.replicas }}
   alerts:
     installation: {{ include "holdfast.installation" .root | quote }}
-    external-url: {{ quote $values.alerts.externalUrl }}
+    external-url: {{ include "holdfast.externalUrl" .root | quote }}
     {{- with $values.alerts.receivers }}
     receivers:
       {{- range $name, $receiver := . }}
@@ -41,7 +37,7 @@ holdfast:
     namespace: {{ quote $namespace }}
   services:
     {{- range $service, $port := include "holdfast.ports" . | fromYaml }}
-    {{ replace "gateway" "gateways" $service }}: http://{{ $fullname }}-{{ $service }}-pods.{{ $namespace }}.svc:{{ $port }}
+    {{ replace "gateway" "gateways" $service }}: {{ include "holdfast.scheme" $.root }}://{{ $fullname }}-{{ $service }}-pods.{{ $namespace }}.svc:{{ $port }}
     {{- end }}
   {{- end }}
   {{- if eq .component "gateway" }}
@@ -78,7 +74,7 @@ container:
     {{- if eq .component "gateway" }}
     - {name: traffic, containerPort: 8080}
     {{- end }}
-  {{- include "holdfast.probes" "/actuator/health/readiness" | nindent 2 }}
+  {{- include "holdfast.probes" (list .root "/actuator/health/readiness") | nindent 2 }}
   {{- /* The gateway waits by itself, and moves its clients' keep-alive connections to other pods meanwhile. */}}
   {{- if ne .component "gateway" }}
   lifecycle:
@@ -86,7 +82,6 @@ container:
       sleep: {seconds: {{ $delay }}}
   {{- end }}
   env:
-    {{- include "holdfast.tokenEnv" .root | nindent 4 }}
     {{- if eq .component "health" }}
     - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
     - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
@@ -99,9 +94,6 @@ container:
     {{- include "holdfast.secretEnv" (list (print $variable "_SECRET") .name .key) | nindent 4 }}
     {{- end }}
     {{- end }}
-    {{- else }}
-    {{- $token := eq .component "gateway" | ternary "gateway-token" "service-token" }}
-    {{- include "holdfast.secretEnv" (list "HOLDFAST_ACCESS_SERVICETOKEN" $auth $token) | nindent 4 }}
     {{- end }}
     {{- $store := $values.store.external }}
     {{- if eq .component "gateway" }}
@@ -122,14 +114,19 @@ container:
     {{- end }}
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
+    - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
 volumes:
   - {name: data, emptyDir: {}}
+  {{- include "holdfast.tokenVolume" . | nindent 2 }}
 {{- end }}
 
 {{- range $component, $port := include "holdfast.ports" . | fromYaml }}
 {{- $values := get $.Values $component }}
-{{- $service := dict "root" $ "component" $component "values" $values "port" $port }}
-{{- $config := mustMergeOverwrite (include "holdfast.service.config" $service | fromYaml) ($values.config | default dict) }}
+{{- $service := dict "root" $ "component" $component "values" $values "port" $port "certificate" $component }}
+{{- $token := get (dict "gateway" "gateway" "region" "service" "failover" "service") $component }}
+{{- $_ := merge $service (dict "token" $token "extraTokens" $.Values.auth.tokens) }}
+{{- $credentials := include "holdfast.credentialsConfig" $service | fromYaml }}
+{{- $config := mustMergeOverwrite $credentials (include "holdfast.service.config" $service | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $service (dict "config" $config "image" (print $component "-service") "template" "holdfast.service.pod") }}
 ---
 {{ include "holdfast.configMap" $service }}

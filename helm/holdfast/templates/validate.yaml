@@ -84,6 +84,17 @@
 {{- if and .Values.prometheusRule.enabled (not .Values.serviceMonitor.enabled) }}
   {{- fail "prometheusRule.enabled requires serviceMonitor.enabled, which sets the labels that the rules select" }}
 {{- end }}
+{{- with .Values.tls }}
+  {{- if and .requireClientCertificates (not .enabled) }}
+    {{- fail "tls.requireClientCertificates requires tls.enabled" }}
+  {{- end }}
+  {{- if ne (eq .issuer "cert-manager") (not (empty .issuerRef)) }}
+    {{- fail "tls.issuerRef must be set if, and only if, tls.issuer is cert-manager" }}
+  {{- end }}
+  {{- if and .extraAuthorities (ne .issuer "helm") }}
+    {{- fail (printf "tls.extraAuthorities requires tls.issuer helm (got %s); add them to ca.crt in the Secrets instead" .issuer) }}
+  {{- end }}
+{{- end }}
 {{- range $name, $ingress := .Values.ingress }}
   {{- if and $ingress.enabled (not $ingress.hosts) }}
     {{- fail (printf "ingress.%s.hosts must list at least one host when the Ingress is enabled" $name) }}

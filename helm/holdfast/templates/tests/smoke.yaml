@@ -11,6 +11,9 @@ container:
     - |
       get() {
         curl -fsS -o /tmp/response --max-time 10 --retry 10 --retry-delay 2 --retry-all-errors \
+          {{- if .root.Values.tls.enabled }}
+          --cacert /etc/holdfast/tls/ca.crt \
+          {{- end }}
           -H "Authorization: Bearer $(</secrets/read-token)" "{{ include "holdfast.controlUrl" .root }}/api/v1/$1"
         echo "ok: GET /api/v1/$1"
       }
@@ -49,7 +52,7 @@ volumes:
         {{- end }}
 {{- end }}
 
-{{- $test := dict "root" . "component" "test" "values" dict "image" "node-agent" "template" "holdfast.test.pod" }}
+{{- $test := dict "root" . "component" "test" "values" dict "certificate" "client" "image" "node-agent" "template" "holdfast.test.pod" }}
 {{- $pod := include "holdfast.pod" $test | fromYaml }}
 {{- $_ := merge $pod.metadata (include "holdfast.metadata" $test | fromYaml) }}
 {{- $_ := set $pod.metadata.annotations "helm.sh/hook" "test" }}

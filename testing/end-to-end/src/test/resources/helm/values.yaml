@@ -3,6 +3,8 @@ gateway:
   service: {type: NodePort}
   controlService: {type: NodePort}
   postgresService: {type: NodePort}
+tls:
+  requireClientCertificates: true
 kubernetes:
   region: default
 clusters:

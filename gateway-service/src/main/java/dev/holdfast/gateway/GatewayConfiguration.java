@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.client.CredentialsConfiguration;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import dev.holdfast.gateway.shutdown.ShutdownSettings;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConf
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.jvm.JvmMetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.logging.logback.LogbackMetricsAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.ssl.SslMetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.system.SystemMetricsAutoConfiguration;
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
 import org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration;
@@ -36,13 +38,14 @@ import org.springframework.http.client.ReactorResourceFactory;
     JvmMetricsAutoConfiguration.class,
     LogbackMetricsAutoConfiguration.class,
     SystemMetricsAutoConfiguration.class,
+    SslMetricsAutoConfiguration.class,
     ObservationAutoConfiguration.class,
     OpenTelemetrySdkAutoConfiguration.class,
     OpenTelemetryTracingAutoConfiguration.class,
     OtlpTracingAutoConfiguration.class,
     MicrometerTracingAutoConfiguration.class
 })
-@Import({RoutingConfiguration.class, HintConfiguration.class, TcpConfiguration.class})
+@Import({CredentialsConfiguration.class, RoutingConfiguration.class, HintConfiguration.class, TcpConfiguration.class})
 @EnableConfigurationProperties(ShutdownSettings.class)
 public class GatewayConfiguration {
 

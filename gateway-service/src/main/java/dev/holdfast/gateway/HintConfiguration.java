@@ -1,17 +1,18 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.hints.HintSettings;
 import dev.holdfast.gateway.settings.NanoClock;
-import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.gateway.tls.InternalClients;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -21,7 +22,6 @@ import reactor.netty.resources.ConnectionProvider;
 /** Configures failure hints. They are disabled without a service token, because observers would reject them. */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
-@EnableConfigurationProperties(AccessSettings.class)
 class HintConfiguration {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -42,16 +42,18 @@ class HintConfiguration {
     @Bean
     HintSender hintSender(
             ServiceDirectory services,
-            AccessSettings access,
+            Credentials credentials,
             ConnectionProvider observerConnections,
             MeterRegistry meters,
             NanoClock nanoClock) {
-        HintSettings settings = access.serviceToken()
-                .map(token -> new HintSettings(services.addresses(ServiceId.HEALTH), token, TIMEOUT, INTERVAL))
-                .orElseGet(() -> HintSettings.NONE);
+        Supplier<Optional<String>> token = credentials.token();
+        HintSettings settings = token.get().isEmpty()
+                ? HintSettings.NONE
+                : new HintSettings(
+                        services.addresses(ServiceId.HEALTH), () -> token.get().orElseThrow(), TIMEOUT, INTERVAL);
         return new HintSender(
                 settings,
-                HttpClient.create(observerConnections).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)),
+                InternalClients.configure(HttpClient.create(observerConnections), credentials),
                 HoldfastJson.jsonMapper(),
                 meters,
                 nanoClock);

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.activity.GatewayMeters;
@@ -118,12 +118,12 @@ class RoutingConfiguration {
 
     /** Prefers failover-service, which reads every change without delay in any case. */
     @Bean
-    FeedTransport feedTransport(ServiceDirectory services, AccessSettings access) {
+    FeedTransport feedTransport(ServiceDirectory services, Credentials credentials) {
         return new FeedTransport(
                 () -> Stream.of(ServiceId.FAILOVER, ServiceId.REGION, ServiceId.HEALTH)
                         .flatMap(service -> services.addresses(service).get().stream())
                         .toList(),
-                access.serviceToken());
+                credentials);
     }
 
     /** Routes by the snapshot on disk until a control service responds, and by the routing feed afterward. */

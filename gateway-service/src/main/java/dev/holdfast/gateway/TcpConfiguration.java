@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
@@ -27,12 +28,14 @@ class TcpConfiguration {
     @Bean
     TcpProxy tcpPlane(
             TcpSettings settings,
+            Credentials credentials,
             GatewaySettings gateway,
             MeterRegistry meters,
             HintSender hints,
             NanoClock nanoClock) {
         return new TcpProxy(
                 settings,
+                credentials,
                 Set.copyOf(List.of(gateway.dataPort(), gateway.controlPort())),
                 meters,
                 node -> hints.reportFailure(node, "refused"),

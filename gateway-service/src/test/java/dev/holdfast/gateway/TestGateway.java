@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.feed.FeedTransport;
 import dev.holdfast.gateway.feed.RoutingFeedClient;
@@ -99,7 +100,7 @@ public final class TestGateway implements AutoCloseable {
                 .map(setting -> setting.getKey() + "=" + setting.getValue())
                 .toArray(String[]::new);
         RoutingFeedServer feed = new RoutingFeedServer(store);
-        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Optional.empty());
+        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Credentials.NONE);
         try {
             return new TestGateway(
                     store,

@@ -1,9 +1,12 @@
 package dev.holdfast.discovery;
 
 import dev.holdfast.api.ServiceAddresses;
+import dev.holdfast.tls.InternalTlsSettings;
+import dev.holdfast.tls.ServerNames;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
@@ -11,16 +14,18 @@ import org.springframework.context.annotation.Configuration;
 
 /** Provides the {@link ServiceDirectory}. Imported only by services that call other services. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({ServiceDiscoverySettings.class, ServiceAddresses.class})
+@EnableConfigurationProperties({ServiceDiscoverySettings.class, ServiceAddresses.class, InternalTlsSettings.class})
 public class ServiceDiscoveryConfiguration {
 
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
     @Bean
-    DiscoveryClient discoveryClient(ServiceDiscoverySettings settings, ServiceAddresses addresses) {
-        Map<String, List<URI>> configured = Map.of(
-                ServiceId.REGION.key(), addresses.region(),
-                ServiceId.HEALTH.key(), addresses.health(),
-                ServiceId.FAILOVER.key(), addresses.failover(),
-                ServiceId.GATEWAYS.key(), addresses.gateways());
+    DiscoveryClient discoveryClient(
+            ServiceDiscoverySettings settings, ServiceAddresses addresses, InternalTlsSettings tls) {
+        Map<String, List<URI>> configured = byKey(addresses);
+        if (tls.enabled()) {
+            configured.forEach(ServiceDiscoveryConfiguration::requireHttps);
+        }
         return switch (settings.type()) {
             case STATIC -> new StaticDiscoveryClient(configured);
             case KUBERNETES -> KubernetesDiscoveryClient.start(settings.namespace(), configured);
@@ -30,5 +35,38 @@ public class ServiceDiscoveryConfiguration {
     @Bean
     ServiceDirectory serviceDirectory(DiscoveryClient discoveryClient) {
         return new ServiceDirectory(discoveryClient);
+    }
+
+    /** A pod is called by its IP address, and must have the certificate of the Service that it was discovered from. */
+    @Bean
+    ServerNames serverNames(ServiceDiscoverySettings settings, ServiceAddresses addresses) {
+        if (settings.type() == ServiceDiscoverySettings.Type.STATIC) {
+            return ServerNames.NONE;
+        }
+        List<URI> services =
+                byKey(addresses).values().stream().flatMap(List::stream).toList();
+        return (host, port) -> services.stream()
+                .filter(service ->
+                        service.getPort() == port && IP_ADDRESS.matcher(host).matches())
+                .map(URI::getHost)
+                .findFirst();
+    }
+
+    private static Map<String, List<URI>> byKey(ServiceAddresses addresses) {
+        return Map.of(
+                ServiceId.REGION.key(), addresses.region(),
+                ServiceId.HEALTH.key(), addresses.health(),
+                ServiceId.FAILOVER.key(), addresses.failover(),
+                ServiceId.GATEWAYS.key(), addresses.gateways());
+    }
+
+    /** Exempts the defaults, because a process does not have to configure the services that it never calls. */
+    private static void requireHttps(String key, List<URI> urls) {
+        for (URI url : urls) {
+            if (url.getScheme().equals("http") && !url.getHost().equals("127.0.0.1")) {
+                throw new IllegalArgumentException("holdfast.services." + key
+                        + " must contain https URLs when holdfast.tls.bundle is set (got " + url + ")");
+            }
+        }
     }
 }

@@ -7,14 +7,13 @@ import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.host.HostApi;
+import dev.holdfast.model.network.Endpoint;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientAdapter;
@@ -34,25 +33,28 @@ public final class HttpClients {
 
     private final RestClient.Builder builder;
     private final HttpClient http;
-    private final Optional<String> serviceToken;
+    private final Credentials credentials;
 
     /**
      * Creates the factory.
      *
      * @param builder is copied for each client
-     * @param serviceToken sent only to control services; gateways and agents receive a token that is derived from it
+     * @param credentials its token is sent only to control services; gateways and agents receive a token that is derived from it
      */
-    public HttpClients(RestClient.Builder builder, Duration connectTimeout, Optional<String> serviceToken) {
+    public HttpClients(RestClient.Builder builder, Duration connectTimeout, Credentials credentials) {
         this.builder = builder;
         // Do not attempt an HTTP/2 upgrade, which some servers handle incorrectly.
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(connectTimeout)
-                .build();
-        this.serviceToken = serviceToken;
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
+        // The JDK's connect timeout includes the handshake, which takes another round trip.
+        credentials
+                .tls()
+                .ifPresent(tls -> client.sslContext(tls.context()).connectTimeout(connectTimeout.multipliedBy(2)));
+        this.http = client.build();
+        this.credentials = credentials;
     }
 
-    /** Returns a client that sends no credentials and can be used for any server. */
+    /** Returns a client that sends no token. For a server outside Holdfast, use {@link Credentials#NONE}. */
     public RestClient unauthenticatedClient(Duration timeout) {
         return withTimeout(timeout).build();
     }
@@ -61,11 +63,18 @@ public final class HttpClients {
     public <T> T newClient(Class<T> api, URI address, Duration timeout) {
         RestClient.Builder service =
                 withTimeout(timeout).baseUrl(address.toString()).requestInterceptor(CallHeaders.interceptor());
-        serviceToken.ifPresent(
-                token -> service.defaultHeader(HttpHeaders.AUTHORIZATION, "Bearer " + tokenFor(api, token)));
+        service.requestInitializer(request -> credentials
+                .token()
+                .get()
+                .ifPresent(token -> request.getHeaders().setBearerAuth(tokenFor(api, token))));
         return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(service.build()))
                 .build()
                 .createClient(api);
+    }
+
+    /** Returns a client for the HTTP interface of the agent at {@code agent}. */
+    public <T> T agentClient(Class<T> api, Endpoint agent, Duration timeout) {
+        return newClient(api, credentials.urlOf(agent), timeout);
     }
 
     /** Returns a client for all replicas of one service. */

@@ -68,7 +68,8 @@ class HttpClientsTest {
         RestClient.Builder builder = RestClient.builder().requestInterceptor((request, _, _) -> {
             throw new IOException(request.getHeaders().getFirst("Authorization"));
         });
-        HostApi host = new HttpClients(builder, Duration.ofSeconds(1), Optional.of("secret"))
+        HostApi host = new HttpClients(
+                        builder, Duration.ofSeconds(1), new Credentials(() -> Optional.of("secret"), Optional.empty()))
                 .newClient(HostApi.class, URI.create("http://127.0.0.1:1"), Duration.ofSeconds(1));
         assertThatThrownBy(host::instances)
                 .hasRootCauseMessage("Bearer 5ebc5ca0de6b5fd9094446a34df9221676bfdd83bd4d143cb47d16771a81b440");

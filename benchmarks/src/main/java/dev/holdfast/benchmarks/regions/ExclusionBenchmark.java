@@ -8,6 +8,7 @@ import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.benchmarks.alone.ClusterStateWriter;
 import dev.holdfast.benchmarks.alone.StandaloneGateway;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.feed.FeedTransport;
 import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.model.routing.ControlState;
@@ -83,7 +84,7 @@ final class ExclusionBenchmark extends Benchmark {
                 resources.add(feed);
                 feeds.add(feed.address());
             }
-            FeedTransport transport = new FeedTransport(() -> feeds, Optional.empty());
+            FeedTransport transport = new FeedTransport(() -> feeds, Credentials.NONE);
             for (int gateway = 0; gateway < gateways; gateway++) {
                 RoutingFeedClient client = new RoutingFeedClient(
                         "gateway-" + gateway,

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.backup;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.backup.BackupAgentApi;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.job.StepCalls;
@@ -15,7 +15,6 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.write.WriteExecutor;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +38,11 @@ class BackupConfiguration {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     @Bean
-    JobClient jobClient(RestClient.Builder builder, AccessSettings access) {
-        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
+    JobClient jobClient(RestClient.Builder builder, Credentials credentials) {
+        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
         Map<Endpoint, BackupAgentApi> agents = new ConcurrentHashMap<>();
         return new JobClient(address -> agents.computeIfAbsent(
-                address,
-                _ -> clients.newClient(BackupAgentApi.class, URI.create("http://" + address), RESPONSE_TIMEOUT)));
+                address, _ -> clients.agentClient(BackupAgentApi.class, address, RESPONSE_TIMEOUT)));
     }
 
     @Bean

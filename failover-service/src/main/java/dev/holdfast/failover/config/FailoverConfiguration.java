@@ -1,7 +1,7 @@
 package dev.holdfast.failover.config;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
@@ -19,10 +19,8 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,12 +31,12 @@ import org.springframework.web.client.RestClient;
 
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({FailoverSettings.class, AccessSettings.class})
+@EnableConfigurationProperties(FailoverSettings.class)
 class FailoverConfiguration {
 
     @Bean
-    AgentClientFactory agentCalls(RestClient.Builder builder, FailoverSettings settings, AccessSettings access) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
+    AgentClientFactory agentCalls(RestClient.Builder builder, FailoverSettings settings, Credentials credentials) {
+        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
         record Key(Endpoint address, Duration timeout) {}
         Map<Key, AgentApi> agents = new ConcurrentHashMap<>();
         return new AgentClientFactory() {
@@ -50,15 +48,14 @@ class FailoverConfiguration {
             @Override
             public AgentApi clientFor(Endpoint address, Duration timeout) {
                 return agents.computeIfAbsent(
-                        new Key(address, timeout),
-                        _ -> clients.newClient(AgentApi.class, URI.create("http://" + address), timeout));
+                        new Key(address, timeout), _ -> clients.agentClient(AgentApi.class, address, timeout));
             }
         };
     }
 
     @Bean
     HookClientFactory hookCalls(RestClient.Builder builder, FailoverSettings settings) {
-        return new HttpClients(builder, settings.connectTimeout(), Optional.empty())::unauthenticatedClient;
+        return new HttpClients(builder, settings.connectTimeout(), Credentials.NONE)::unauthenticatedClient;
     }
 
     /** Uses one virtual thread per in-flight command. The total number of nodes bounds the thread count. */

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.drill;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceId;
@@ -38,8 +38,8 @@ class DrillConfiguration {
             RestClient.Builder builder,
             OperationSettings settings,
             ServiceDirectory services,
-            AccessSettings access) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
+            Credentials credentials) {
+        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
         return new DrillActions(
                 plans,
                 assessor,

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.drplan;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.openapi.OpenApiConfiguration;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.discovery.ServiceDirectory;
@@ -40,11 +40,11 @@ class DrPlanConfiguration {
             RestClient.Builder builder,
             OperationSettings settings,
             ServiceDirectory services,
-            AccessSettings access,
+            Credentials credentials,
             FailoverCommands failovers,
             HookClientFactory hooks) {
         ServiceReplicas<RegionServiceApi> regionService = new HttpClients(
-                        builder, settings.connectTimeout(), access.serviceToken())
+                        builder, settings.connectTimeout(), credentials)
                 .replicatedClient(RegionServiceApi.class, services.addresses(ServiceId.REGION), settings.callTimeout());
         return new PlanActions(store, regionService, failovers::submit, hooks);
     }

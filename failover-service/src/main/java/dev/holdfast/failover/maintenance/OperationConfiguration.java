@@ -2,8 +2,8 @@ package dev.holdfast.failover.maintenance;
 
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
@@ -34,7 +34,7 @@ import org.springframework.web.client.RestClient;
 /** Configures the beans that run operations. */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
-@EnableConfigurationProperties({OperationSettings.class, AccessSettings.class})
+@EnableConfigurationProperties(OperationSettings.class)
 class OperationConfiguration {
 
     /** Uses one virtual thread per call. The total number of running steps bounds the thread count. */
@@ -49,11 +49,12 @@ class OperationConfiguration {
             RestClient.Builder builder,
             OperationSettings settings,
             ServiceDirectory services,
-            AccessSettings access,
+            Credentials credentials,
             ExecutorService operationCalls,
             FailoverCommands failoverCommands,
             MeterRegistry meters) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
+        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
+        HttpClients hooks = new HttpClients(builder, settings.connectTimeout(), Credentials.NONE);
         return new ActionExecutor(
                 new ActionExecutor.Clients(
                         new AdminStateClient(clients.replicatedClient(
@@ -64,7 +65,7 @@ class OperationConfiguration {
                                 checkTimeout.plus(settings.callTimeout()))),
                         clients.clientsByAddress(
                                 GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
-                        new RestartHookClient(clients::unauthenticatedClient),
+                        new RestartHookClient(hooks::unauthenticatedClient),
                         failoverCommands::submit),
                 settings.timings(),
                 operationCalls,

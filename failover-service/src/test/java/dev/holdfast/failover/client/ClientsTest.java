@@ -12,6 +12,7 @@ import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.client.CallFailures;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.maintenance.AdminStateClient;
 import dev.holdfast.failover.maintenance.NodeProbeClient;
@@ -65,7 +66,7 @@ class ClientsTest {
                     .configureMessageConverters(converters -> converters.withJsonConverter(
                             new JacksonJsonHttpMessageConverter(HoldfastJson.jsonMapper()))),
             TIMEOUT,
-            Optional.of("secret"));
+            new Credentials(() -> Optional.of("secret"), Optional.empty()));
 
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<RecordedRequest> requests = new CopyOnWriteArrayList<>();

@@ -2,6 +2,7 @@ package dev.holdfast.failover.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.FailoverHook.OnFailure;
@@ -36,7 +37,7 @@ class HookDispatcherTest {
     private HookDispatcher newDispatcher() {
         return new HookDispatcher(
                 new ClusterId("db"),
-                new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticatedClient,
+                new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient,
                 executor,
                 System::nanoTime,
                 finished::release);

@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.backup.BackupStatus;
@@ -122,7 +123,7 @@ abstract class DrPlanTestBase {
                                             .withJsonConverter(
                                                     new JacksonJsonHttpMessageConverter(HoldfastJson.jsonMapper()))),
                             Duration.ofSeconds(5),
-                            Optional.of("service-token"))
+                            new Credentials(() -> Optional.of("service-token"), Optional.empty()))
                     .replicatedClient(RegionServiceApi.class, () -> List.of(region.address()), Duration.ofSeconds(10)),
             failovers::submit,
             clusters.web);

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
@@ -68,7 +69,7 @@ final class FakeClusters {
     final InMemoryClusterStateStore store = new InMemoryClusterStateStore(this::now);
     private final Map<NodeId, FakeAgent> agents = new ConcurrentHashMap<>();
     final HookClientFactory web =
-            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticatedClient;
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient;
     final AgentClientFactory agentClients = address -> agent(new NodeId(address.host()));
 
     /** Returns the store's time: the system time plus the offset. */

@@ -2,6 +2,7 @@ package dev.holdfast.failover.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.FailoverClients;
@@ -41,7 +42,7 @@ final class SpareFixtures {
             new PrimaryTimings(Duration.ofMillis(200), Duration.ofSeconds(2), Duration.ofSeconds(1));
 
     static final HookClientFactory HOOK_CLIENTS =
-            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticatedClient;
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient;
 
     private SpareFixtures() {}
 

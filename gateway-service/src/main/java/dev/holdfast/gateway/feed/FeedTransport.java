@@ -4,6 +4,7 @@ import dev.holdfast.api.RoutingPoll;
 import dev.holdfast.api.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.client.CallFailures;
+import dev.holdfast.client.Credentials;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -14,8 +15,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 
@@ -29,7 +30,7 @@ public final class FeedTransport {
     private static final int CONNECT_TIMEOUT_MILLIS = 1000;
 
     private final Supplier<List<URI>> addresses;
-    private final Optional<String> token;
+    private final Credentials credentials;
 
     /** Ignores unknown fields, because control services may be upgraded before gateways. */
     private final ObjectReader reader = HoldfastJson.jsonMapper()
@@ -40,11 +41,11 @@ public final class FeedTransport {
      * Creates the transport.
      *
      * @param addresses supplies the current base URLs of the control services, in order of preference
-     * @param token the gateway's bearer token
+     * @param credentials the gateway's token and certificate
      */
-    public FeedTransport(Supplier<List<URI>> addresses, Optional<String> token) {
+    public FeedTransport(Supplier<List<URI>> addresses, Credentials credentials) {
         this.addresses = addresses;
-        this.token = token;
+        this.credentials = credentials;
     }
 
     List<URI> addresses() {
@@ -63,7 +64,10 @@ public final class FeedTransport {
         connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Accept", "application/json");
-        token.ifPresent(value -> connection.setRequestProperty("Authorization", "Bearer " + value));
+        credentials.token().get().ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
+        if (connection instanceof HttpsURLConnection https) {
+            credentials.tls().ifPresent(tls -> https.setSSLSocketFactory(tls.socketFactory()));
+        }
         try {
             connection.connect();
         } catch (SocketTimeoutException e) {

@@ -89,7 +89,9 @@ public final class HintSender implements AutoCloseable {
             failed.increment();
             return;
         }
-        http.headers(headers -> headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + settings.serviceToken())
+        http.headers(headers -> headers.set(
+                                HttpHeaderNames.AUTHORIZATION,
+                                "Bearer " + settings.serviceToken().get())
                         .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
                         .set(HttpHeaderNames.CONTENT_LENGTH, hint.length))
                 .post()

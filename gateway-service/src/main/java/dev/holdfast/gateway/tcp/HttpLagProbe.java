@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -18,15 +19,17 @@ final class HttpLagProbe implements LagProbe {
     private static final int OK = 200;
 
     private final HttpClient http;
+    private final Credentials credentials;
 
-    HttpLagProbe(HttpClient http) {
+    HttpLagProbe(HttpClient http, Credentials credentials) {
+        this.credentials = credentials;
         this.http = http.responseTimeout(TIMEOUT);
     }
 
     @Override
     public void probe(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag) {
         var _ = http.get()
-                .uri("http://" + agent + "/replica?lag=" + maximumLag)
+                .uri(credentials.urlOf(agent) + "/replica?lag=" + maximumLag)
                 .response()
                 .timeout(TIMEOUT)
                 .subscribe(response -> withinLag.accept(response.status().code() == OK), e -> {

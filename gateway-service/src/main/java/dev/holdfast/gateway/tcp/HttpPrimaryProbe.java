@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -20,8 +21,10 @@ final class HttpPrimaryProbe implements PrimaryProbe {
     private static final Duration WAIT = HttpLagProbe.TIMEOUT.multipliedBy(4).dividedBy(5);
 
     private final HttpClient http;
+    private final Credentials credentials;
 
-    HttpPrimaryProbe(HttpClient http) {
+    HttpPrimaryProbe(HttpClient http, Credentials credentials) {
+        this.credentials = credentials;
         this.http = http.responseTimeout(HttpLagProbe.TIMEOUT);
     }
 
@@ -37,7 +40,7 @@ final class HttpPrimaryProbe implements PrimaryProbe {
 
     private void queryAgent(Endpoint agent, String path, Consumer<Result> callback) {
         var _ = http.get()
-                .uri("http://" + agent + path)
+                .uri(credentials.urlOf(agent) + path)
                 .response()
                 .timeout(HttpLagProbe.TIMEOUT)
                 .subscribe(

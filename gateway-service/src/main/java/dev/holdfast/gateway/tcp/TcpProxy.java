@@ -1,10 +1,12 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.tcp.TcpListener.ListenerContext;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerPlan;
 import dev.holdfast.gateway.tcp.route.ListenerPlan.UnservedListener;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
+import dev.holdfast.gateway.tls.InternalClients;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
@@ -77,16 +79,18 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
      */
     public TcpProxy(
             TcpSettings settings,
+            Credentials credentials,
             Set<Integer> reservedPorts,
             MeterRegistry meters,
             Consumer<NodeId> onConnectFailure,
             LongSupplier nanoClock) {
-        this(settings, reservedPorts, meters, onConnectFailure, nanoClock, UnaryOperator.identity());
+        this(settings, credentials, reservedPorts, meters, onConnectFailure, nanoClock, UnaryOperator.identity());
     }
 
     /** @param connectorDecorator wraps or replaces the default TCP connector */
     TcpProxy(
             TcpSettings settings,
+            Credentials credentials,
             Set<Integer> reservedPorts,
             MeterRegistry meters,
             Consumer<NodeId> onConnectFailure,
@@ -99,14 +103,13 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
                 .pendingAcquireTimeout(HttpLagProbe.TIMEOUT)
                 .maxIdleTime(Duration.ofSeconds(4))
                 .build();
-        HttpClient http =
-                HttpClient.create(agents).runOn(loops).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
-        this.lagProbe = new HttpLagProbe(http);
+        HttpClient http = InternalClients.configure(HttpClient.create(agents).runOn(loops), credentials);
+        this.lagProbe = new HttpLagProbe(http, credentials);
         this.listenerContext = new ListenerContext(
                 connectorDecorator.apply(newConnector()),
                 onConnectFailure,
                 counter,
-                new HttpPrimaryProbe(http),
+                new HttpPrimaryProbe(http, credentials),
                 threads.group(),
                 nanoClock);
         this.serverSocketManager = new ServerSocketManager(

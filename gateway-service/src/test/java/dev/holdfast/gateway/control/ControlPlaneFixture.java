@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.control;
 
 import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.GatewayConfiguration;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.feed.FeedTransport;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -69,7 +69,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
         }
         args.addAll(List.of(settings));
         RoutingFeedServer feed = new RoutingFeedServer(store);
-        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Optional.empty());
+        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Credentials.NONE);
         String[] all = args.toArray(String[]::new);
         ConfigurableApplicationContext shared = new SpringApplicationBuilder(GatewayConfiguration.class)
                 .web(WebApplicationType.NONE)

@@ -3,6 +3,7 @@ package dev.holdfast.gateway.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
@@ -13,7 +14,6 @@ import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +28,7 @@ class RoutingFeedClientTest {
             servers.stream().map(RoutingFeedServer::address).toList();
     private final RoutingFeedClient client = new RoutingFeedClient(
             "gateway 1",
-            new FeedTransport(() -> addresses, Optional.empty()),
+            new FeedTransport(() -> addresses, Credentials.NONE),
             ClusterState.EMPTY,
             Thread.ofPlatform().daemon().factory(),
             System::nanoTime);

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.id.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -36,6 +37,7 @@ final class TcpProxyFixture implements AutoCloseable {
     TcpProxyFixture(Set<Integer> reservedPorts, UnaryOperator<NodeConnector> connectorDecorator, List<String> trusted) {
         proxy = new TcpProxy(
                 new TcpSettings("127.0.0.1", new TcpSettings.ProxyProtocol(trusted, Duration.ofSeconds(2))),
+                Credentials.NONE,
                 reservedPorts,
                 meters,
                 connectFailures::add,

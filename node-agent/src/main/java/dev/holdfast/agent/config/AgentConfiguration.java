@@ -21,6 +21,7 @@ import dev.holdfast.agent.supervision.PostgresSupervisor;
 import dev.holdfast.agent.supervision.ShutdownHandler;
 import dev.holdfast.agent.supervision.ShutdownSwitchover;
 import dev.holdfast.agent.supervision.StorageProbe;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import java.io.IOException;
 import java.time.Clock;
@@ -250,6 +251,7 @@ class AgentConfiguration {
     ApplicationListener<ContextClosedEvent> shutdownSwitchover(
             AgentSettings agent,
             ShutdownSwitchoverSettings settings,
+            Credentials credentials,
             PostgresSupervisor supervisor,
             ObjectProvider<RestClient.Builder> builder,
             LongSupplier nanoClock,
@@ -257,7 +259,8 @@ class AgentConfiguration {
         if (!agent.stopWithAgent() || settings.url().isEmpty()) {
             return _ -> {};
         }
-        var control = new HttpClients(builder.getObject(), CONTROL_API_TIMEOUT, settings.token())
+        settings.requireUsable(credentials);
+        var control = new HttpClients(builder.getObject(), CONTROL_API_TIMEOUT, credentials)
                 .newClient(ShutdownSwitchover.ControlApi.class, settings.url().get(), CONTROL_API_TIMEOUT);
         BooleanSupplier isPrimaryWithStandbys = () -> supervisor
                 .status()

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.config;
 
+import dev.holdfast.client.Credentials;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,15 +14,13 @@ import org.springframework.validation.annotation.Validated;
  * Settings of the switchover that a primary requests before it stops with its agent.
  *
  * @param url base URL of failover-service. With {@code stop-with-agent}, a primary that has a connected standby
- *     requests a switchover there before it stops; empty disables the switchover
- * @param token bearer token with the scope {@code agent}; required with {@code url}
+ *     requests a switchover there before it stops, with {@code holdfast.access.service-token}; empty disables the switchover
  * @param timeout how long the shutdown waits for the switchover before it stops PostgreSQL anyway
  */
 @ConfigurationProperties(ShutdownSwitchoverSettings.PREFIX)
 @Validated
 public record ShutdownSwitchoverSettings(
         Optional<URI> url,
-        Optional<String> token,
 
         @DefaultValue("60s") @DurationMin(seconds = 1) @DurationMax(hours = 1)
         Duration timeout) {
@@ -32,15 +31,18 @@ public record ShutdownSwitchoverSettings(
         if (url.isPresent() && !url.get().toString().matches("https?://.+")) {
             throw new IllegalArgumentException(PREFIX + ".url must be an http or https URL (got " + url.get() + ")");
         }
-        if (url.isPresent() && token.orElse("").isBlank()) {
-            throw new IllegalArgumentException(
-                    PREFIX + ".token is required with " + PREFIX + ".url; use a token with the scope agent");
-        }
     }
 
-    /** Omits the token. */
-    @Override
-    public String toString() {
-        return "ShutdownSwitchoverSettings[url=" + url + ", timeout=" + timeout + "]";
+    /** Fails at startup, because the first request is sent only when the agent stops. */
+    void requireUsable(Credentials credentials) {
+        if (credentials.token().get().orElse("").isBlank()) {
+            throw new IllegalArgumentException("holdfast.access.service-token or service-token-file is required with "
+                    + PREFIX + ".url; use a token with the scope agent");
+        }
+        if (credentials.tls().isPresent()
+                && url.filter(base -> base.getScheme().equals("http")).isPresent()) {
+            throw new IllegalArgumentException(
+                    PREFIX + ".url must be an https URL when holdfast.tls.bundle is set (got " + url.get() + ")");
+        }
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.region.deployment;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
@@ -30,7 +30,7 @@ import org.springframework.web.client.RestClient;
 /** Configures deployment execution. */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
-@EnableConfigurationProperties({DeploymentSettings.class, AccessSettings.class, KubernetesSettings.class})
+@EnableConfigurationProperties({DeploymentSettings.class, KubernetesSettings.class})
 class DeploymentConfiguration {
 
     /** Five base-36 characters give about 60 million distinct suffixes. */
@@ -46,9 +46,9 @@ class DeploymentConfiguration {
     }
 
     @Bean
-    HostAgentClients hostAgents(RestClient.Builder builder, DeploymentSettings settings, AccessSettings access) {
+    HostAgentClients hostAgents(RestClient.Builder builder, DeploymentSettings settings, Credentials credentials) {
         return new HostAgentClients(
-                new HttpClients(builder, settings.connectTimeout(), access.serviceToken()), settings.responseTimeout());
+                new HttpClients(builder, settings.connectTimeout(), credentials), settings.responseTimeout());
     }
 
     @Bean
@@ -68,9 +68,9 @@ class DeploymentConfiguration {
             RestClient.Builder builder,
             DeploymentSettings settings,
             ServiceDirectory services,
-            AccessSettings access,
+            Credentials credentials,
             ExecutorService deploymentCalls) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
+        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
         return new NodeTrafficPoller(
                 clients.clientsByAddress(
                         GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.responseTimeout()),

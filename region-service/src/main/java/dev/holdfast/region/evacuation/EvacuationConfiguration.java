@@ -1,8 +1,8 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.replication.PrimariesApi;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
@@ -25,7 +25,7 @@ import org.springframework.web.client.RestClient;
 /** Configures region monitoring and evacuation. */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
-@EnableConfigurationProperties({EvacuationSettings.class, AccessSettings.class})
+@EnableConfigurationProperties(EvacuationSettings.class)
 class EvacuationConfiguration {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
@@ -41,8 +41,11 @@ class EvacuationConfiguration {
 
     @Bean
     RegionTrafficPoller regionTrafficPoller(
-            RestClient.Builder builder, ServiceDirectory services, AccessSettings access, ExecutorService regionCalls) {
-        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
+            RestClient.Builder builder,
+            ServiceDirectory services,
+            Credentials credentials,
+            ExecutorService regionCalls) {
+        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
         return new RegionTrafficPoller(
                 clients.clientsByAddress(
                         RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT),
@@ -67,10 +70,10 @@ class EvacuationConfiguration {
             RegionMonitor monitor,
             RestClient.Builder builder,
             ServiceDirectory services,
-            AccessSettings access,
+            Credentials credentials,
             ExecutorService regionCalls,
             EvacuationSettings settings) {
-        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
+        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
         SwitchoverRequester switchovers = new SwitchoverRequester(
                 clients.replicatedClient(PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT),
                 regionCalls,

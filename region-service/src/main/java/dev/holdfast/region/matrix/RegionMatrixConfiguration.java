@@ -1,7 +1,7 @@
 package dev.holdfast.region.matrix;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.replication.ReplicationApi;
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceId;
@@ -29,9 +29,9 @@ class RegionMatrixConfiguration {
             RegionTrafficPoller traffic,
             RestClient.Builder builder,
             ServiceDirectory services,
-            AccessSettings access,
+            Credentials credentials,
             MeterRegistry meters) {
-        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
+        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
         new RegionLinkMetrics(meters, traffic).subscribeTo(replica);
         return new RegionMatrixService(
                 store,

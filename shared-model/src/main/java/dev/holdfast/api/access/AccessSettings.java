@@ -1,5 +1,6 @@
 package dev.holdfast.api.access;
 
+import java.io.File;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,13 +15,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param tokens the accepted tokens; if empty, no caller can authenticate
  * @param serviceToken the plaintext token with which this process calls the control services: one with the scope
- *     {@code service} for region-service and failover-service, and one with the scope {@code gateway} for a gateway.
- *     The tokens for calls to gateways and agents are derived from it. health-service and the agents need none.
+ *     {@code service} for region-service and failover-service, {@code gateway} for a gateway, and {@code agent} for an
+ *     agent that requests switchovers. The tokens for calls to gateways and agents are derived from it
+ * @param serviceTokenFile a file that contains the service token, instead of {@code service-token}. A change takes
+ *     effect within 2 s
  */
 @ConfigurationProperties("holdfast.access")
-public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> serviceToken) {
+public record AccessSettings(
+        @DefaultValue List<Token> tokens, Optional<String> serviceToken, Optional<File> serviceTokenFile) {
 
     public AccessSettings {
+        if (serviceToken.isPresent() && serviceTokenFile.isPresent()) {
+            throw new IllegalArgumentException(
+                    "holdfast.access must not have both service-token and service-token-file");
+        }
         tokens = List.copyOf(tokens);
         Set<String> names = new HashSet<>();
         for (Token token : tokens) {
@@ -34,11 +42,13 @@ public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> 
      * A token, identified only by its hash.
      *
      * @param name the name of the holder, which is recorded in the journal
-     * @param sha256 the SHA-256 of the token, as 64 hexadecimal digits
+     * @param sha256 the SHA-256 of the token, as 64 hexadecimal digits. During a rotation, several, separated by spaces
+     * @param sha256File a file that contains the value of {@code sha256}, instead of that setting. A change takes effect
+     *     within 2 s
      * @param scopes at least one of {@code read}, {@code operate}, {@code admin}, {@code metrics}, {@code service},
      *     {@code gateway}, {@code agent}, {@code gateway-stats}, {@code node-control} and {@code host-control}
      */
-    public record Token(String name, String sha256, Set<Scope> scopes) {
+    public record Token(String name, Optional<String> sha256, Optional<File> sha256File, Set<Scope> scopes) {
 
         private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,62}");
 
@@ -49,15 +59,26 @@ public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> 
                 throw new IllegalArgumentException(
                         "holdfast.access.tokens[].name must be 1 to 63 letters, digits or . _ @ - (got " + name + ")");
             }
-            sha256 = String.valueOf(sha256).toLowerCase(Locale.ROOT);
-            if (!SHA256.matcher(sha256).matches()) {
-                throw new IllegalArgumentException("holdfast.access.tokens[].sha256 of " + name
-                        + " must be 64 hexadecimal digits; generate it with: printf %s TOKEN | sha256sum");
+            if (sha256.isPresent() == sha256File.isPresent()) {
+                throw new IllegalArgumentException(
+                        "holdfast.access.tokens[] " + name + " must have exactly one of sha256 and sha256-file");
             }
+            sha256.ifPresent(text -> parseHashes(name, text));
             scopes = scopes == null ? Set.of() : Set.copyOf(scopes);
             if (scopes.isEmpty()) {
                 throw new IllegalArgumentException("holdfast.access.tokens[].scopes of " + name + " must not be empty");
             }
+        }
+
+        /** @throws IllegalArgumentException unless {@code text} is one or more hashes, separated by white space */
+        static List<String> parseHashes(String name, String text) {
+            List<String> hashes = List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s+", -1));
+            if (!hashes.stream().allMatch(SHA256.asMatchPredicate())) {
+                throw new IllegalArgumentException(
+                        "holdfast.access.tokens[].sha256 of " + name
+                                + " must be 64 hexadecimal digits; generate it with: printf %s TOKEN | sha256sum | cut -c 1-64");
+            }
+            return hashes;
         }
 
         /** Omits the hash. */

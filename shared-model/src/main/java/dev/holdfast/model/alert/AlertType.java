@@ -52,7 +52,7 @@ public enum AlertType {
             14,
             Unit.DAYS_LEFT,
             "certificate-expiring",
-            "The certificate that a node presents to health checks expires within this time."),
+            "The certificate of a control service, or one that a health check has seen, expires within this time."),
     BACKUP_STALE(
             Severity.WARNING,
             0,

@@ -123,10 +123,10 @@ class TokenIntrospectorTest {
     }
 
     private static TokenIntrospector introspector(String issuer, String rolesClaim) {
-        AccessSettings.Token emergency =
-                new AccessSettings.Token("emergency", TokenDirectory.sha256("static.token"), Set.of(Scope.ADMIN));
+        AccessSettings.Token emergency = new AccessSettings.Token(
+                "emergency", Optional.of(TokenDirectory.sha256("static.token")), Optional.empty(), Set.of(Scope.ADMIN));
         return new TokenIntrospector(
-                new TokenDirectory(new AccessSettings(List.of(emergency), Optional.empty())),
+                new TokenDirectory(new AccessSettings(List.of(emergency), Optional.empty(), Optional.empty())),
                 new OidcSettings(
                         Optional.of(URI.create(issuer)),
                         "holdfast",

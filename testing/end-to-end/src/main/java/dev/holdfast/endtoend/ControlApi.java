@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -32,8 +33,14 @@ public final class ControlApi {
 
     private final String baseUrl;
     private final String token;
+    private final HttpClient http;
 
     ControlApi(String baseUrl, String token) {
+        this(baseUrl, token, Http.CLIENT);
+    }
+
+    ControlApi(String baseUrl, String token, HttpClient http) {
+        this.http = http;
         this.baseUrl = baseUrl;
         this.token = token;
     }
@@ -91,7 +98,7 @@ public final class ControlApi {
 
     /** Downloads a control-plane snapshot. */
     byte[] exportSnapshot() throws IOException, InterruptedException {
-        HttpResponse<byte[]> response = Http.CLIENT.send(request(SNAPSHOT).build(), BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> response = http.send(request(SNAPSHOT).build(), BodyHandlers.ofByteArray());
         if (response.statusCode() != 200) {
             throw new IOException("GET " + SNAPSHOT + " returned " + response.statusCode());
         }
@@ -103,7 +110,7 @@ public final class ControlApi {
                 .header("Content-Type", "application/gzip")
                 .PUT(BodyPublishers.ofByteArray(snapshot))
                 .build();
-        return requireSuccess(Http.CLIENT.send(request, BodyHandlers.ofString()));
+        return requireSuccess(http.send(request, BodyHandlers.ofString()));
     }
 
     JsonNode node(String id) throws IOException, InterruptedException {
@@ -176,7 +183,7 @@ public final class ControlApi {
                 .method(method, json.map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody));
         String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
         json.ifPresent(body -> request.header("Content-Type", type));
-        return Http.CLIENT.send(request.build(), BodyHandlers.ofString());
+        return http.send(request.build(), BodyHandlers.ofString());
     }
 
     private HttpRequest.Builder request(String path) {

@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.net.InetSocketAddress;
@@ -38,8 +39,9 @@ class ComposeIT {
                             + " --token-file /etc/holdfast/secrets/admin-token"))
                     .contains("Cluster db", "PRIMARY");
             first.underLoad("docker kill", () -> killAndRestart(first));
+            rotateTokens();
             String rows = first.checksum();
-            String failover = first.database().latestReport().path("id").asString();
+            String failover = connect().database().latestReport().path("id").asString();
 
             shell.run("docker compose down");
             shell.run(UP);
@@ -95,6 +97,22 @@ class ComposeIT {
                 .isEqualTo("403");
         assertThat(shell.run(curl + "-X POST http://db-1:9401/api/v1/agent/commands"))
                 .isEqualTo("403");
+    }
+
+    /** After two rotations the first tokens are revoked, so the switchover needs every process to have reloaded. */
+    private void rotateTokens() throws Throwable {
+        Installation outdated = connect();
+        for (int rotation = 0; rotation < 2; rotation++) {
+            connect().underLoad("rotate tokens", () -> shell.run("docker compose run --rm -T -e ROTATE=1 secrets"));
+        }
+        await().atMost(Installation.TIMEOUT)
+                .untilAsserted(() -> assertThatThrownBy(() -> outdated.control().get("/api/v1/regions"))
+                        .hasMessageContaining("401"));
+        DatabaseControl database = connect().database();
+        String primary = database.primaryNode();
+        database.switchover();
+        database.awaitPrimaryReplaced(primary, Installation.TIMEOUT);
+        connect().awaitHealthy();
     }
 
     private void killAndRestart(Installation installation) throws Exception {

@@ -2,13 +2,22 @@ package dev.holdfast.endtoend;
 
 import static dev.holdfast.endtoend.Installation.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayInputStream;
 import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -30,14 +39,15 @@ class HelmInstallIT {
 
     private static final String RESOURCES = "testing/end-to-end/src/test/resources/helm/";
     private static final String RELEASE = " holdfast helm/holdfast --set image.registry=$HOLDFAST_TEST_REGISTRY";
-    private static final String VALUES = " -f " + RESOURCES + "values.yaml";
+    private static final String VALUES = " -f " + RESOURCES + "values.yaml --set tls.controlHosts={$NODE}";
     private static final String WAIT = " --wait --wait-for-jobs --timeout 6m";
     private static final String SERVERS =
             " -l 'app.kubernetes.io/name=holdfast,app.kubernetes.io/component notin (test,declare)'";
 
     private final String namespace =
             "holdfast-test-" + UUID.randomUUID().toString().substring(0, 8);
-    private final Shell shell = new Shell(Map.of("HELM_NAMESPACE", namespace));
+    private Shell shell = new Shell(Map.of());
+    private String host;
     private boolean namespaceCreated;
 
     @BeforeAll
@@ -45,6 +55,9 @@ class HelmInstallIT {
         shell.require(
                 "test -n \"$HOLDFAST_TEST_REGISTRY\" && helm version && kubectl version",
                 "Install helm and kubectl, and set HOLDFAST_TEST_REGISTRY; see docs/guides/testing-installations.md");
+        host = kubectl("get nodes -o jsonpath='{.items[0].status.addresses[?(@.type==\"InternalIP\")].address}'"
+                + " | cut -d' ' -f1");
+        shell = new Shell(Map.of("HELM_NAMESPACE", namespace, "NODE", host));
         kubectl("create namespace " + namespace);
         namespaceCreated = true;
         kubectl("label namespace " + namespace + " pod-security.kubernetes.io/enforce=restricted");
@@ -83,7 +96,7 @@ class HelmInstallIT {
     @Order(3)
     void apiServerAcceptsTheProductionValues() throws Exception {
         shell.run("helm template production helm/holdfast -f helm/holdfast/values-production.yaml --skip-tests"
-                + " --set serviceMonitor.enabled=false,prometheusRule.enabled=false"
+                + " --set serviceMonitor.enabled=false,prometheusRule.enabled=false,tls.issuer=helm,tls.issuerRef=null"
                 + " --set ingress.traffic.enabled=true,ingress.traffic.hosts={shop.example}"
                 + " --set kubernetes.region=default,kubernetes.deployments=true,kubernetes.publication=true"
                 + " --set kubernetes.configMapImport=settings"
@@ -117,6 +130,10 @@ class HelmInstallIT {
     @Test
     @Order(5)
     void switchesOverBeforeThePrimaryPodTerminates() throws Throwable {
+        deletePrimaryPod();
+    }
+
+    private void deletePrimaryPod() throws Throwable {
         Installation installation = connect();
         String primary = installation.database().primaryNode();
 
@@ -218,16 +235,63 @@ class HelmInstallIT {
                 .isEqualTo("COMPLETED");
     }
 
+    /** Two rotations replace everything that was valid before, so the final switchover needs only new credentials. */
+    @Test
+    @Order(10)
+    void rotatesTokensAndCertificatesWithoutRestarts() throws Throwable {
+        String firstToken = secret("auth", "admin-token");
+        String firstAuthorities = secret("tls-gateway", "ca.crt");
+        List<String> before = pods();
+        for (int revision : List.of(2, 3)) {
+            Installation installation = connect();
+            long epoch = installation.database().epoch();
+            installation.underLoad("rotation " + revision, () -> rotate(revision));
+            assertThat(installation.database().epoch()).isEqualTo(epoch);
+        }
+        String authorities = secret("tls-gateway", "ca.crt");
+        ControlApi outdated = control(firstToken, authorities);
+        assertThatThrownBy(() -> outdated.get("/api/v1/regions")).hasMessageContaining("401");
+        ControlApi distrustful = control(secret("auth", "admin-token"), firstAuthorities);
+        assertThatThrownBy(() -> distrustful.get("/api/v1/regions")).isInstanceOf(SSLHandshakeException.class);
+
+        assertThat(kubectl("exec deployment/holdfast-gateway -- env HOLDFAST_TOKEN=" + secret("auth", "read-token")
+                        + " holdfast status"))
+                .contains("db-0");
+        assertThat(pods()).containsExactlyElementsOf(before);
+        deletePrimaryPod();
+    }
+
+    /** Rotates, and waits until the four services and the three agents have reloaded their certificates. */
+    private void rotate(int revision) throws Exception {
+        shell.run("helm upgrade" + RELEASE + WAIT
+                + " --reuse-values --set auth.revision=%d,tls.revision=%d".formatted(revision, revision));
+        // A change to a pod makes the kubelet refresh its volumes, which would otherwise take up to 90 s.
+        kubectl("annotate pods --overwrite rotation=" + revision + SERVERS);
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(
+                        () -> assertThat(kubectl("logs --tail -1" + SERVERS).lines())
+                                .filteredOn(line -> line.contains("Reloaded the SSL bundle internal"))
+                                .hasSize(7 * (revision - 1)));
+    }
+
     private void assertGatewayIsConfined() throws Exception {
-        assertThat(kubectl("exec deployment/holdfast-gateway -- env"))
-                .contains(secret("auth", "gateway-token"))
-                .doesNotContain("HOLDFAST_STORE", secret("auth", "store-password"), secret("auth", "service-token"));
-        String curl = "exec deployment/holdfast-gateway -- bash -c 'curl -s -o /dev/null -w %{http_code}"
-                + " -H \"Authorization: Bearer $HOLDFAST_ACCESS_SERVICETOKEN\" ";
-        assertThat(kubectl(curl + "-X PUT http://holdfast-region:9101/api/v1/regions/other'"))
-                .isEqualTo("403");
-        assertThat(kubectl(curl + "-X POST http://holdfast-pg-db-0:9401/api/v1/agent/commands'"))
-                .isEqualTo("403");
+        String gateway = "exec deployment/holdfast-gateway -- bash -c ";
+        assertThat(kubectl(gateway + "'env; cat /etc/holdfast/*/*'"))
+                .contains(secret("auth", "gateway-token"), secret("tls-gateway", "tls.key"))
+                .doesNotContain(
+                        "HOLDFAST_STORE",
+                        secret("auth", "store-password"),
+                        secret("auth", "service-token"),
+                        secret("tls-failover", "tls.key"));
+        String curl = gateway + "'cd /etc/holdfast/tls; curl -sS --cacert ca.crt"
+                + " -H \"Authorization: Bearer $(<../tokens/token)\" ";
+        String certificate = "--cert tls.crt --key tls.key ";
+        String region = "-X PUT https://holdfast-region." + namespace + ".svc:9101/api/v1/regions/other'";
+        String agent = "-X POST https://holdfast-pg-db-0." + namespace + ".svc:9401/api/v1/agent/commands'";
+        assertThat(kubectl(curl + certificate + region)).contains("requires a token with the scope admin");
+        assertThat(kubectl(curl + certificate + agent)).contains("requires a token with the scope node-control");
+        assertThat(kubectl(curl + agent)).contains("requires a client certificate");
     }
 
     /** Leaves a process in the pod that runs the command once the API server is unreachable. */
@@ -237,13 +301,29 @@ class HelmInstallIT {
     }
 
     private Installation connect() throws Exception {
-        String host = kubectl("get nodes -o jsonpath='{.items[0].status.addresses[?(@.type==\"InternalIP\")].address}'"
-                + " | cut -d' ' -f1");
         return new Installation(
                 "http://" + host + ":" + nodePort("gateway", 80),
-                new ControlApi("http://" + host + ":" + nodePort("control", 9000), secret("auth", "admin-token")),
+                control(secret("auth", "admin-token"), secret("tls-gateway", "ca.crt")),
                 new InetSocketAddress(host, nodePort("postgres", 5432)),
                 secret("pg-db", "postgres-password"));
+    }
+
+    private ControlApi control(String token, String authorities) throws Exception {
+        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+        trusted.load(null, null);
+        var pem = new ByteArrayInputStream(authorities.getBytes(StandardCharsets.US_ASCII));
+        for (var authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+            trusted.setCertificateEntry("ca-" + trusted.size(), authority);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(trusted);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        HttpClient http = HttpClient.newBuilder()
+                .connectTimeout(Duration.ofSeconds(5))
+                .sslContext(tls)
+                .build();
+        return new ControlApi("https://" + host + ":" + nodePort("control", 9000), token, http);
     }
 
     private int nodePort(String service, int port) throws Exception {
@@ -252,7 +332,8 @@ class HelmInstallIT {
     }
 
     private String secret(String name, String key) throws Exception {
-        return kubectl("get secret holdfast-%s -o jsonpath={.data.%s} | base64 -d".formatted(name, key));
+        return kubectl(
+                "get secret holdfast-%s -o jsonpath='{.data.%s}' | base64 -d".formatted(name, key.replace(".", "\\.")));
     }
 
     /** Returns the UIDs of the release's long-running pods. */

@@ -42,6 +42,9 @@ class HelmValuesIT {
             gateway.resources.requests.memory=1100M                      | gateway.resources.requests.memory
             postgresClusters.db.resources.requests.memory=4Gi            | postgresClusters.db.resources.requests.memory
             alerts.receivers.chat.type=slack                             | alerts.receivers.chat
+            tls.issuer=cert-manager                                      | tls.issuerRef
+            tls.issuer=vault                                             | tls.issuer
+            tls.enabled=false                                            | tls.requireClientCertificates
             health.replicas=2                                            | health.replicas
             store.external.url=postgres://store/holdfast                 | store.external.url
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
@@ -141,7 +144,7 @@ class HelmValuesIT {
                 + " --set 'drPlans.lost.steps[0].http.url=https://example.com'";
 
         assertThat(SHELL.run(plan))
-                .contains("dr-plans.lost.yaml", "- http://holdfast-failover.", "\"pg-db\",\"declare\"");
+                .contains("dr-plans.lost.yaml", "- https://holdfast-failover.", "\"pg-db\",\"declare\"");
         assertThat(SHELL.attempt(plan + " --set 'drPlans.lost.steps[0].http.authorization=secret'")
                         .errors())
                 .contains("drPlans.lost.steps[0].http.authorization");
@@ -157,7 +160,7 @@ class HelmValuesIT {
                         "namespace: shop",
                         "{{ $labels.job }}")
                 .doesNotContainPattern("\\w\\{(?!installation=\"holdfast\", namespace=\"shop\")")
-                .contains("runbook_url: http://127.0.0.1:9000/runbooks/process-down.md");
+                .contains("runbook_url: https://127.0.0.1:9000/runbooks/process-down.md");
         assertThat(SHELL.run(RULES + "--namespace shop --show-only templates/servicemonitor.yaml"))
                 .contains("targetLabel: installation, replacement: \"holdfast\"");
     }
@@ -211,7 +214,9 @@ class HelmValuesIT {
     @Test
     void derivesTheSameTokenHashesAsGenerateSecrets(@TempDir Path directory) throws Exception {
         String secret = SHELL.run(TEMPLATE + "--show-only templates/secrets.yaml");
-        Files.writeString(directory.resolve("service-token"), secretValue(secret, "service-token"));
+        for (String key : List.of("service-token-previous", "service-token", "service-token-next")) {
+            Files.writeString(directory.resolve(key), secretValue(secret, key));
+        }
         SHELL.run("deploy/generate-secrets " + directory);
         for (String scope : List.of("service", "gateway-stats", "node-control", "host-control")) {
             String key = scope + "-token-sha256";
@@ -231,10 +236,58 @@ class HelmValuesIT {
                 .filter(manifest -> manifest.contains("name: holdfast-gateway\n"))
                 .toList();
 
-        assertThat(gateways).singleElement().asString().doesNotContain("HOLDFAST_STORE", "secretName");
+        assertThat(gateways).singleElement().asString().doesNotContain("HOLDFAST_STORE");
         assertThat(gateways.getFirst().lines().map(String::strip))
+                .filteredOn(line -> line.startsWith("secretName: ") || line.contains("{secretName: "))
+                .containsExactly(
+                        "- {name: holdfast-tls, secret: {secretName: holdfast-tls-gateway}}",
+                        "secretName: holdfast-auth");
+        assertThat(gateways.getFirst().lines().map(String::strip))
+                .map(line -> line.replaceFirst("^- ", ""))
                 .filteredOn(line -> line.startsWith("key: ") && !line.endsWith("-sha256"))
                 .containsExactly("key: gateway-token");
+    }
+
+    @Test
+    void rotationKeepsTheOldAndTheNewTokenValidOnBothSides(@TempDir Path directory) throws Exception {
+        SHELL.run("deploy/generate-secrets " + directory);
+        Path token = directory.resolve("admin-token");
+        Path hashes = directory.resolve("admin-token-sha256");
+        String first = Files.readString(token);
+        String firstHashes = Files.readString(hashes);
+        String password = Files.readString(directory.resolve("store-password"));
+
+        SHELL.run("deploy/generate-secrets --rotate " + directory);
+        String second = Files.readString(token);
+        assertThat(second).isNotEqualTo(first);
+        assertThat(List.of(firstHashes, Files.readString(hashes)))
+                .allSatisfy(accepted -> assertThat(accepted).contains(sha256(first), sha256(second)));
+
+        SHELL.run("deploy/generate-secrets --rotate " + directory);
+        assertThat(hashes).content().doesNotContain(sha256(first));
+        assertThat(directory.resolve("store-password")).hasContent(password);
+    }
+
+    @Test
+    void usesPlainHttpEverywhereWithoutTls() throws Exception {
+        assertThat(
+                        SHELL.run(
+                                TEMPLATE + "--set tls.enabled=false,tls.requireClientCertificates=false"
+                                        + ",serviceMonitor.enabled=true,ingress.control.enabled=true,ingress.control.hosts={a.example}"))
+                .contains("http://holdfast-region-pods")
+                .doesNotContainIgnoringCase("https", "tls");
+    }
+
+    @Test
+    void leavesTheCertificatesToCertManager() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + "--namespace shop --set tls.issuer=cert-manager,tls.issuerRef.name=internal"
+                        + " --show-only templates/certificates.yaml"))
+                .contains("secretName: holdfast-tls-pg-db", "holdfast-pg-db-2.shop.svc", "ipAddresses: [\"127.0.0.1\"]")
+                .doesNotContain("kind: Secret");
+    }
+
+    private static String sha256(String token) throws Exception {
+        return SHELL.run("printf %s " + token + " | sha256sum | cut -c 1-64");
     }
 
     private static String secretValue(String manifest, String key) {

@@ -1,6 +1,5 @@
 package dev.holdfast.gateway.control.access;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.access.OidcSettings;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
@@ -9,9 +8,13 @@ import dev.holdfast.api.access.TokenIntrospector;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.control.problem.ProblemWriter;
+import dev.holdfast.tls.InternalTlsSettings;
 import java.util.List;
 import java.util.Set;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.ConfigurableWebServerFactory;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
@@ -41,7 +44,7 @@ import reactor.core.scheduler.Schedulers;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableWebFluxSecurity
-@EnableConfigurationProperties({AccessSettings.class, OidcSettings.class})
+@EnableConfigurationProperties(OidcSettings.class)
 public class AccessConfiguration {
 
     /** Static resources that are served without a token. */
@@ -60,9 +63,14 @@ public class AccessConfiguration {
         "/swagger-ui/**"
     };
 
+    /** Asks for no client certificate, because browsers would prompt for one. */
     @Bean
-    TokenDirectory tokenDirectory(AccessSettings settings) {
-        return new TokenDirectory(settings);
+    WebServerFactoryCustomizer<ConfigurableWebServerFactory> internalTls(InternalTlsSettings tls) {
+        return factory -> {
+            if (tls.enabled()) {
+                factory.setSsl(Ssl.forBundle(tls.bundle()));
+            }
+        };
     }
 
     @Bean

@@ -1,9 +1,10 @@
 package dev.holdfast.gateway.control.apiproxy;
 
+import dev.holdfast.client.Credentials;
 import dev.holdfast.client.ReplicaSelector;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
-import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.gateway.tls.InternalClients;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -33,8 +34,8 @@ public class ApiProxyConfiguration {
 
     /** The built-in retry of the HTTP client could resend a write request that a replica has already executed. */
     @Bean
-    HttpClientCustomizer disableClientRetry() {
-        return client -> client.disableRetry(true).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
+    HttpClientCustomizer apiProxyClient(Credentials credentials) {
+        return client -> InternalClients.configure(client.disableRetry(true), credentials);
     }
 
     private static Route buildRoute(

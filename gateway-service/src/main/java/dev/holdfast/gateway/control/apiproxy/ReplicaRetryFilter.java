@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
@@ -124,7 +125,8 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
     private static boolean isConnectFailure(Throwable failure) {
         return failure instanceof ConnectException
                 || failure instanceof NoRouteToHostException
-                || failure instanceof UnknownHostException;
+                || failure instanceof UnknownHostException
+                || failure instanceof SSLHandshakeException;
     }
 
     private static URI targetUri(URI replica, URI requested) {

@@ -1,13 +1,21 @@
 package dev.holdfast.platform.signal;
 
+import dev.holdfast.client.Credentials;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.postgres.PostgresStoreAutoConfiguration;
+import dev.holdfast.tls.InternalTls;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
@@ -29,6 +37,21 @@ public class SignalAutoConfiguration {
                 runtime.holder(),
                 sources,
                 Clock.systemUTC());
+    }
+
+    /** Reports when the certificate of this replica expires, if it uses TLS. */
+    @Bean
+    SignalSource ownCertificateSignals(ObjectProvider<Credentials> credentials, Environment environment) {
+        String service = environment.getRequiredProperty("spring.application.name");
+        Optional<InternalTls> tls =
+                credentials.getIfAvailable(() -> Credentials.NONE).tls();
+        return () -> tls.map(InternalTls::expiresAt).stream()
+                .map(expiresAt -> new Signal(
+                        AlertType.CERTIFICATE_EXPIRING,
+                        Map.of(Signal.COMPONENT, service),
+                        Duration.between(Instant.now(), expiresAt).toDays(),
+                        "The certificate of %s is valid until %s.".formatted(service, expiresAt)))
+                .toList();
     }
 
     @Bean

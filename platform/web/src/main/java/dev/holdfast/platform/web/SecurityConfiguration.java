@@ -1,6 +1,5 @@
 package dev.holdfast.platform.web;
 
-import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.access.OidcSettings;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
@@ -8,9 +7,15 @@ import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.access.TokenIntrospector;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.client.CredentialsConfiguration;
+import dev.holdfast.tls.InternalTlsSettings;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.ConfigurableWebServerFactory;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.authorization.AuthorizationDecision;
 import org.springframework.security.authorization.AuthorizationManager;
@@ -19,18 +24,27 @@ import org.springframework.security.config.annotation.web.configurers.AbstractHt
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
+import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
 
-/** Requires a bearer token with the scope that {@link RequiredScope} specifies for each request. */
+/** Enables TLS, and requires a bearer token with the scope that {@link RequiredScope} specifies for each request. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({AccessSettings.class, OidcSettings.class})
+@Import(CredentialsConfiguration.class)
+@EnableConfigurationProperties(OidcSettings.class)
 class SecurityConfiguration {
 
     @Bean
-    TokenDirectory tokenDirectory(AccessSettings settings) {
-        return new TokenDirectory(settings);
+    WebServerFactoryCustomizer<ConfigurableWebServerFactory> internalTls(InternalTlsSettings tls) {
+        return factory -> {
+            if (tls.enabled()) {
+                Ssl ssl = Ssl.forBundle(tls.bundle());
+                // Kubernetes and load balancers probe without a certificate, so the handshake cannot require one.
+                ssl.setClientAuth(tls.requireClientCertificate() ? Ssl.ClientAuth.WANT : Ssl.ClientAuth.NONE);
+                factory.setSsl(ssl);
+            }
+        };
     }
 
     @Bean
@@ -39,7 +53,11 @@ class SecurityConfiguration {
     }
 
     @Bean
-    SecurityFilterChain controlApi(HttpSecurity http, ProblemWriter problems) throws Exception {
+    SecurityFilterChain controlApi(HttpSecurity http, ProblemWriter problems, InternalTlsSettings tls)
+            throws Exception {
+        if (tls.requireClientCertificate()) {
+            http.addFilterBefore(new ClientCertificateFilter(problems), BearerTokenAuthenticationFilter.class);
+        }
         AccessDeniedHandler forbidden = (request, response, e) -> problems.write(
                 response, ProblemCode.FORBIDDEN, missingScopeMessage(request.getMethod(), request.getRequestURI()));
         return http.authorizeHttpRequests(requests -> requests.anyRequest().access(byRequiredScope()))

@@ -3,7 +3,6 @@ package dev.holdfast.region.deployment.host;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.model.network.Endpoint;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +20,6 @@ public final class HostAgentClients {
     }
 
     public HostApi clientFor(Endpoint agent) {
-        return agents.computeIfAbsent(
-                agent, address -> clients.newClient(HostApi.class, URI.create("http://" + address), responseTimeout));
+        return agents.computeIfAbsent(agent, address -> clients.agentClient(HostApi.class, address, responseTimeout));
     }
 }

@@ -1,0 +1,109 @@
+{{- /* One Secret for each component's certificate, with the keys tls.crt, tls.key and ca.crt. */}}
+
+{{- /* The host names and IP addresses of each certificate. `client` is for the Job, the test and Prometheus. */}}
+{{- define "holdfast.certificateHosts" -}}
+{{- $fullname := include "holdfast.fullname" . }}
+{{- $domain := print "." .Release.Namespace ".svc" }}
+{{- $control := print $fullname "-control" }}
+{{- $hosts := dict
+  "gateway" (concat
+    (list (print $fullname "-gateway-pods" $domain) $control (print $control "." .Release.Namespace) (print $control $domain))
+    (list (print $control $domain ".cluster.local") "localhost" "127.0.0.1")
+    (.Values.tls.controlHosts | default list))
+  "health" (list (print $fullname "-health-pods" $domain)) }}
+{{- range list "region" "failover" }}
+  {{- $_ := set $hosts . (list (print $fullname "-" . "-pods" $domain) (print $fullname "-" . $domain)) }}
+{{- end }}
+{{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
+  {{- $nodes := list }}
+  {{- range until (int $cluster.replicas) }}
+    {{- $nodes = append $nodes (printf "%s-pg-%s-%d%s" $fullname $id . $domain) }}
+  {{- end }}
+  {{- $_ := set $hosts (print "pg-" $id) $nodes }}
+{{- end }}
+{{- range $component, $names := $hosts }}
+  {{- $_ := set $hosts $component (append $names (include "holdfast.metricsHost" $)) }}
+{{- end }}
+{{- set $hosts "client" (list (print $fullname "-client" $domain)) | toYaml }}
+{{- end }}
+
+{{- if and .Values.tls.enabled (ne .Values.tls.issuer "external") }}
+{{- $revision := int .Values.tls.revision }}
+{{- $authorities := dict }}
+{{- $trusted := "" }}
+{{- if eq .Values.tls.issuer "helm" }}
+  {{- /*
+  Every process trusts the previous, the current and the next authority. Pods can therefore load the certificates of
+  the next revision in any order.
+  */}}
+  {{- $secret := dict "root" . "component" "tls-ca" }}
+  {{- $existing := (lookup "v1" "Secret" .Release.Namespace (include "holdfast.name" $secret)).data | default dict }}
+  {{- range list (sub $revision 1) $revision (add1 $revision) }}
+    {{- $certificate := print . ".crt" }}
+    {{- $key := print . ".key" }}
+    {{- if hasKey $existing $key }}
+      {{- $authorities = merge $authorities (pick $existing $certificate $key) }}
+    {{- else if and $existing (eq . (int64 $revision)) }}
+      {{- fail (printf "tls.revision must change by at most 1 in an upgrade (got %d; the Secret %s has %v)" $revision (include "holdfast.name" $secret) (keys $existing | sortAlpha)) }}
+    {{- else if ge . (int64 $revision) }}
+      {{- $authority := genCAWithKey (printf "%s CA %d" (include "holdfast.fullname" $) .) 7300 (genPrivateKey "ecdsa") }}
+      {{- $authorities = merge $authorities (dict $certificate (b64enc $authority.Cert) $key (b64enc $authority.Key)) }}
+    {{- end }}
+    {{- $trusted = print $trusted (get $authorities $certificate | b64dec) }}
+  {{- end }}
+  {{- $trusted = print $trusted (.Values.tls.extraAuthorities | default "") }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  {{- include "holdfast.metadata" $secret | nindent 2 }}
+data:
+  {{- toYaml $authorities | nindent 2 }}
+{{- end }}
+
+{{- range $component, $hosts := include "holdfast.certificateHosts" . | fromYaml }}
+{{- $secret := dict "root" $ "component" (print "tls-" $component) }}
+{{- $name := include "holdfast.name" $secret }}
+{{- $addresses := list }}
+{{- $names := list }}
+{{- range $hosts }}
+  {{- if regexMatch "^[0-9.]+$|:" . }}{{ $addresses = append $addresses . }}{{ else }}{{ $names = append $names . }}{{ end }}
+{{- end }}
+---
+{{- if eq $.Values.tls.issuer "cert-manager" }}
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  {{- include "holdfast.metadata" $secret | nindent 2 }}
+spec:
+  secretName: {{ $name }}
+  issuerRef: {{ toJson $.Values.tls.issuerRef }}
+  commonName: {{ $name | trunc 64 }}
+  dnsNames: {{ toJson $names }}
+  {{- with $addresses }}
+  ipAddresses: {{ toJson . }}
+  {{- end }}
+  usages: [digital signature, server auth, client auth]
+  privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
+{{- else }}
+{{- $issuer := get $authorities (print $revision ".crt") }}
+{{- $checksum := list $issuer $hosts | toJson | sha256sum }}
+{{- $existing := lookup "v1" "Secret" $.Release.Namespace $name }}
+{{- $data := pick ($existing.data | default dict) "tls.crt" "tls.key" }}
+{{- if ne (dig "metadata" "annotations" "checksum/certificate" "" $existing) $checksum }}
+  {{- $authority := buildCustomCert $issuer (get $authorities (print $revision ".key")) }}
+  {{- $issued := genSignedCertWithKey ($name | trunc 64) $addresses $names 1825 $authority (genPrivateKey "ecdsa") }}
+  {{- $data = dict "tls.crt" (b64enc $issued.Cert) "tls.key" (b64enc $issued.Key) }}
+{{- end }}
+apiVersion: v1
+kind: Secret
+type: kubernetes.io/tls
+metadata:
+  {{- include "holdfast.metadata" $secret | nindent 2 }}
+  annotations:
+    checksum/certificate: {{ quote $checksum }}
+data:
+  {{- set $data "ca.crt" (b64enc $trusted) | toYaml | nindent 2 }}
+{{- end }}
+{{- end }}
+{{- end }}
