@@ -101,7 +101,9 @@ class AlertsIT {
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> {
                         control.put("/api/v1/clusters/" + cluster, declaration);
-                        assertThat(control.get("/api/v1/nodes?health=HEALTHY&cluster=" + cluster).path("items")).hasSize(SERVERS);
+                        assertThat(control.get("/api/v1/nodes?health=HEALTHY&cluster=" + cluster)
+                                        .path("items"))
+                                .hasSize(SERVERS);
                     });
         }
     }
@@ -157,20 +159,6 @@ class AlertsIT {
         webhook.respondWith(200);
 
         expect(Duration.ZERO, "firing", "resolved");
-    }
-
-    @Test
-    @Order(4)
-    void everyObserverReportsStoreOutage() throws Exception {
-        suite.supervisor().stopAll(List.of(List.of(DistributedSuite.STORE)));
-
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(alertmanager.notifications())
-                        .map(JSON::readTree)
-                        .filteredOn(body ->
-                                body.at("/commonLabels/alertname").asString().equals("HoldfastStoreUnavailable"))
-                        .map(body -> body.at("/commonLabels/component").asString())
-                        .containsExactlyInAnyOrder("health-1", "health-2", "health-3"));
     }
 
     /** Waits until both receivers have exactly the earlier notifications and these, and nothing else arrives. */

@@ -96,7 +96,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Sends a signal, such as STOP or CONT, to every process of the server. */
-    void signal(String signal) throws IOException, InterruptedException {
+    public void signal(String signal) throws IOException, InterruptedException {
         for (ProcessHandle process : processTree(runningPostmaster()).toList()) {
             signal(signal, process.pid());
         }
