@@ -152,7 +152,9 @@ services:
   declare:
     <<: *container
     image: holdfast/node-agent:dev
-    command: holdfast-declare http://region:9101 /etc/holdfast/secrets/admin-token /declarations
+    command: >-
+      holdfast-declare http://region:9101 /etc/holdfast/secrets/admin-token /declarations
+      http://failover:9301 http://health:9201
     restart: "no"
     volumes: [*secrets, "./deploy/compose/declarations:/declarations:ro,z"]
     depends_on:

@@ -70,6 +70,9 @@ alerts:
   #   chat: {type: slack, urlSecret: {name: slack, key: url}, minSeverity: critical}
   #   tickets: {type: webhook, url: "https://tickets.example.com/hook", signingSecret: {name: tickets, key: hmac}}
   receivers: {}
+  # Changes to the built-in rules, each as the body of PUT /api/v1/alert-rules/{id}. {} restores a rule's defaults.
+  #   REPLICATION_LAG: {threshold: 268435456, pendingPeriod: 5m}
+  rules: {}
 
 postgresDefaults:
   # With quorum durability, at least the number of synchronous standbys plus two.

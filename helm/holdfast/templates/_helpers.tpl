@@ -52,7 +52,7 @@ labels:
 
 {{/* The URL of `region` or `failover`, for callers whose token must not pass through a gateway. */}}
 {{- define "holdfast.serviceUrl" -}}
-{{ include "holdfast.scheme" .root }}://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get (include "holdfast.ports" . | fromYaml) .component }}
+{{ include "holdfast.scheme" .root }}://{{ include "holdfast.name" . }}{{ with .suffix }}-{{ . }}{{ end }}.{{ .root.Release.Namespace }}.svc:{{ get (include "holdfast.ports" . | fromYaml) .component }}
 {{- end }}
 
 {{/* The `installation` label of alerts and series. */}}

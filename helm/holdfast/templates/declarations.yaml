@@ -1,6 +1,6 @@
 {{- /*
-Applies the declared regions, clusters and DR plans through the API. The Job is not a hook: Helm runs post-install hooks
-after --wait, and PostgreSQL pods are not ready until their cluster is declared.
+Applies the declared regions, clusters, DR plans and alert rules through the API. The Job is not a hook: Helm runs
+post-install hooks after --wait, and PostgreSQL pods are not ready until their cluster is declared.
 */}}
 
 {{- define "holdfast.declare.pod" -}}
@@ -9,9 +9,9 @@ spec:
 container:
   name: declare
   command: [holdfast-declare, "{{ include "holdfast.serviceUrl" (dict "root" .root "component" "region") }}", /etc/holdfast/secrets/admin-token, /declarations]
-  {{- if .root.Values.drPlans }}
-  args: ["{{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}"]
-  {{- end }}
+  args:
+    - {{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
+    - {{ include "holdfast.serviceUrl" (dict "root" .root "component" "health" "suffix" "pods") }}
   env: {{ toJson .secrets }}
   resources:
     requests: {cpu: 10m, memory: 16Mi}
@@ -62,7 +62,7 @@ kind: ConfigMap
 metadata:
   {{- include "holdfast.metadata" $job | nindent 2 }}
 data:
-  {{- range $kind, $resources := dict "regions" .Values.regions "clusters" $clusters "dr-plans" .Values.drPlans }}
+  {{- range $kind, $resources := dict "regions" .Values.regions "clusters" $clusters "dr-plans" .Values.drPlans "alert-rules" .Values.alerts.rules }}
   {{- range $id, $declaration := $resources }}
   {{ $kind }}.{{ $id }}.yaml: |
     {{- toYaml $declaration | nindent 4 }}

@@ -36,7 +36,8 @@ spec:
 {{- end }}
 
 {{- $failoverCallers := empty .Values.drPlans | ternary $agents (append $agents "declare") }}
-{{- range $component, $callers := dict "health" list "failover" $failoverCallers "region" (list "declare") }}
+{{- $healthCallers := empty .Values.alerts.rules | ternary list (list "declare") }}
+{{- range $component, $callers := dict "health" $healthCallers "failover" $failoverCallers "region" (list "declare") }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}
 {{- end }}
 {{- if not .Values.store.external.url }}

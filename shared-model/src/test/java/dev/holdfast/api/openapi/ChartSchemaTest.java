@@ -31,6 +31,10 @@ class ChartSchemaTest {
     void matchesTheDeclarationsOfTheApi() throws IOException {
         define("#/components/schemas/RegionDeclaration");
         define("#/components/schemas/ClusterDeclaration");
+        define("#/components/schemas/AlertRulesControllerAlertRuleDeclaration");
+        definitions.set(
+                "AlertRuleId",
+                convert(api.requiredAt("/components/schemas/AlertRulesControllerAlertRuleView/properties/id")));
         JsonNode schema = JSON.readTree(FILE);
         if (Boolean.getBoolean("holdfast.docs.write")) {
             schema.withObject("/definitions/api").set("definitions", definitions);

@@ -45,6 +45,8 @@ class HelmValuesIT {
             tls.issuer=cert-manager                                      | tls.issuerRef
             tls.issuer=vault                                             | tls.issuer
             tls.enabled=false                                            | tls.requireClientCertificates
+            alerts.rules.NODE_DWON.enabled=false                         | NODE_DWON
+            alerts.rules.NODE_DOWN.pendingPeriod=soon                    | alerts.rules.NODE_DOWN.pendingPeriod
             health.replicas=2                                            | health.replicas
             store.external.url=postgres://store/holdfast                 | store.external.url
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
@@ -148,6 +150,44 @@ class HelmValuesIT {
         assertThat(SHELL.attempt(plan + " --set 'drPlans.lost.steps[0].http.authorization=secret'")
                         .errors())
                 .contains("drPlans.lost.steps[0].http.authorization");
+    }
+
+    @Test
+    void declaresAlertRulesAtHealthService(@TempDir Path directory) throws Exception {
+        Path values = Files.writeString(directory.resolve("values.yaml"), """
+            networkPolicy: {enabled: true}
+            alerts: {rules: {REPLICATION_LAG: {threshold: 268435456}, NODE_DOWN: {}}}
+            """);
+
+        assertThat(SHELL.run(TEMPLATE + "--namespace shop -f '" + values + "'"))
+                .containsIgnoringWhitespaces(
+                        "alert-rules.NODE_DOWN.yaml: | {} alert-rules.REPLICATION_LAG.yaml: | threshold: 268435456")
+                .contains("- https://holdfast-health-pods.shop.svc:9201")
+                .containsPattern("component: health\\s+policyTypes:[^\\]]*][^\\]]*\"declare\"]");
+    }
+
+    @Test
+    void sendsEachDeclarationToItsService(@TempDir Path directory) throws Exception {
+        for (String name : List.of("alert-rules.NODE_DOWN", "clusters.web", "dr-plans.lost", "regions.west")) {
+            Files.writeString(directory.resolve(name + ".yaml"), "{}");
+        }
+        Files.writeString(directory.resolve("token"), "token");
+        Files.writeString(directory.resolve("curl"), """
+            #!/bin/sh
+            for argument; do case $argument in http:*) echo "$argument" >>"$WORK/urls" ;; esac; done
+            printf ' 200'
+            """);
+
+        new Shell(Map.of("WORK", directory.toString()))
+                .run("chmod +x \"$WORK/curl\" && PATH=\"$WORK:$PATH\" deploy/images/holdfast-declare"
+                        + " http://region \"$WORK/token\" \"$WORK\" http://failover http://health");
+
+        assertThat(Files.readAllLines(directory.resolve("urls")))
+                .containsExactly(
+                        "http://region/api/v1/regions/west",
+                        "http://region/api/v1/clusters/web",
+                        "http://failover/api/v1/dr-plans/lost",
+                        "http://health/api/v1/alert-rules/NODE_DOWN");
     }
 
     @Test
