@@ -15,6 +15,7 @@ import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -227,8 +228,13 @@ final class FailoverReportBuilder {
                 writeStatus(events).map(write -> new Verification(write, Optional.empty(), List.of(), List.of())),
                 buildPhases(all, ended),
                 Optional.ofNullable(newest.get(EventType.FAILOVER_RECOVERING))
-                        .map(event -> Duration.between(outageStart, event.at())),
+                        .map(event -> millisBetween(outageStart, event.at())),
                 all.stream().map(event -> event.revision().value()).toList());
+    }
+
+    /** The journal's times have microseconds, but the API's short form of a duration needs whole milliseconds. */
+    private static Duration millisBetween(Instant start, Instant end) {
+        return Duration.between(start, end).truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** Returns when the detected failure began. Older events lack this detail. */
@@ -272,8 +278,7 @@ final class FailoverReportBuilder {
             JournalEvent event = events.get(index);
             Instant startedAt = index == 0 ? lostSince(event) : event.at();
             Optional<Duration> duration = index + 1 < events.size()
-                    ? Optional.of(
-                            Duration.between(startedAt, events.get(index + 1).at()))
+                    ? Optional.of(millisBetween(startedAt, events.get(index + 1).at()))
                     : Optional.empty();
             phaseStartedBy(event.entry().type()).ifPresent(name -> phases.add(new Phase(name, startedAt, duration)));
         }

@@ -2,6 +2,7 @@ package dev.holdfast.failover.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.consistency.MemberState;
@@ -81,6 +82,17 @@ class FailoverReportBuilderTest {
                     .containsExactly(100L, 50L, 200L, 150L, 10L, 4490L);
             assertThat(report.revisions()).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
         });
+    }
+
+    @Test
+    void serializesDurationsAsWholeMilliseconds() {
+        String lostSince = START.minusNanos(1_000_678_000).toString();
+        event(0, EventType.PRIMARY_SUSPECTED, 1, A, Map.of("lostSince", lostSince));
+        event(100, EventType.FAILOVER_STARTED, 2, A);
+        event(510, EventType.FAILOVER_RECOVERING, 2, B);
+
+        assertThat(HoldfastJson.jsonMapper().writeValueAsString(FailoverReportBuilder.fromEvents(events)))
+                .contains("\"outage\":\"1510ms\"", "\"duration\":\"1100ms\"");
     }
 
     /** The former primary is still being cloned when the new primary fails minutes later. */

@@ -114,12 +114,12 @@ class StalledPrimaryIT {
         return result.longestWriteOutage();
     }
 
-    /** Parses a duration of the API: {@code 1200ms}, {@code 3s} or ISO 8601. */
+    /** Parses a duration of the API: {@code 1200ms} or {@code 3s}. */
     private static Duration parse(String text) {
         if (text.endsWith("ms")) {
             return Duration.ofMillis(Long.parseLong(text.replace("ms", "")));
         }
-        return Duration.parse(text.startsWith("PT") ? text : "PT" + text);
+        return Duration.parse("PT" + text);
     }
 
     private static void awaitMoreRows(WriteTraffic traffic) {
