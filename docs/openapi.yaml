@@ -2250,7 +2250,7 @@ paths:
       tags:
       - "Failover"
       summary: "Start a switchover"
-      description: "Shuts the primary down cleanly and promotes a standby that has all of its WAL. With `at`, starts at that time if it can within a minute and failover is not paused."
+      description: "Shuts the primary down cleanly and promotes a standby that has all of its WAL. With `at`, starts at that time if it can within a minute and failover is not paused. Without `at`, the ID of its report is `CLUSTER-failover-EPOCH`, with the `epoch` of the response."
       operationId: "startSwitchover"
       parameters:
       - name: "id"
@@ -10543,6 +10543,9 @@ components:
         nofailover:
           type: "boolean"
           description: "Whether the node is excluded from promotion. Active-passive clusters only."
+        spare:
+          type: "boolean"
+          description: "Whether the node is declared as a spare, even if it is active now. N+1 clusters only."
         version:
           type: "integer"
           format: "int64"

@@ -951,6 +951,7 @@ NodeView:
   agent: Address of the agent, as `host:port`. PostgreSQL nodes only.
   priority: Promotion priority. Active-passive clusters only.
   nofailover: Whether the node is excluded from promotion. Active-passive clusters only.
+  spare: Whether the node is declared as a spare, even if it is active now. N+1 clusters only.
   version: Revision of the last change to this resource.
 
 ObserverView:

@@ -17,6 +17,7 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.model.topology.Redundancy;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import java.util.Optional;
  * @param agent the address of the agent; empty unless this is a PostgreSQL node
  * @param priority nodes with a higher priority are preferred for promotion; active-passive clusters only
  * @param nofailover whether the node is excluded from promotion; active-passive clusters only
+ * @param spare whether the node is declared as a spare, even if it is active now; N+1 clusters only
  */
 public record NodeView(
         NodeId id,
@@ -53,6 +55,7 @@ public record NodeView(
         Optional<Endpoint> agent,
         Optional<Integer> priority,
         Optional<Boolean> nofailover,
+        Optional<Boolean> spare,
         Revision version) {
 
     public NodeView {
@@ -84,6 +87,7 @@ public record NodeView(
                 failover.flatMap(FailoverTraits::agent),
                 failover.map(FailoverTraits::priority),
                 failover.map(FailoverTraits::nofailover),
+                Optional.of(node.failover().spare()).filter(_ -> settings.redundancy() == Redundancy.N_PLUS_ONE),
                 node.version());
     }
 }

@@ -129,6 +129,7 @@ class FailoverApiTest extends FailoverApiTestBase {
 
         postAs("operate", "/switchover", "{\"reason\": \"new kernel\"}")
                 .andExpect(status().isAccepted())
+                .andExpect(jsonPath("$.epoch").value(2))
                 .andExpect(jsonPath("$.activeFailover.kind").value("SWITCHOVER"))
                 .andExpect(jsonPath("$.activeFailover.cause").value("requested by a-operate: new kernel"));
         postAs("operate", "/failover/cancel", "").andExpect(status().isAccepted());

@@ -27,6 +27,18 @@ class NodesApiTest extends ApiTest {
     }
 
     @Test
+    void showsWhetherNodeOfNPlusOneClusterIsSpare() {
+        expectSuccess(put("/api/v1/clusters/pool", """
+                {"redundancy": "N_PLUS_ONE", "nodes": [
+                  {"id": "pool-1", "region": "eu", "zone": "a", "address": "10.0.1.1:80"},
+                  {"id": "pool-2", "region": "eu", "zone": "a", "address": "10.0.1.2:80", "spare": true}]}"""));
+
+        assertThat(get("/api/v1/nodes/pool-1")).bodyJson().isLenientlyEqualTo("{\"spare\": false}");
+        assertThat(get("/api/v1/nodes/pool-2")).bodyJson().isLenientlyEqualTo("{\"spare\": true}");
+        assertThat(get("/api/v1/nodes/shop-1")).hasStatusOk().bodyJson().doesNotHavePath("$.spare");
+    }
+
+    @Test
     void addsNodeInSynchronizingPhase() {
         String clusterBefore = etag(get("/api/v1/clusters/shop"));
         MvcTestResult added = put("/api/v1/nodes/shop-3", THIRD).exchange();

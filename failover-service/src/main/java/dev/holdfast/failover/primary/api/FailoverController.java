@@ -80,7 +80,8 @@ class FailoverController {
     @PostMapping("/switchover")
     @Operation(operationId = "startSwitchover", summary = "Start a switchover", description = """
             Shuts the primary down cleanly and promotes a standby that has all of its WAL. With `at`, starts at \
-            that time if it can within a minute and failover is not paused.""")
+            that time if it can within a minute and failover is not paused. Without `at`, the ID of its report is \
+            `CLUSTER-failover-EPOCH`, with the `epoch` of the response.""")
     ResponseEntity<?> switchover(
             @PathVariable ClusterId id,
             @Valid @RequestBody(required = false) @Nullable SwitchoverRequest body,
