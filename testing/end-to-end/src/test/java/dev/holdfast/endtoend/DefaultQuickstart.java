@@ -5,6 +5,7 @@ import dev.holdfast.quickstart.data.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -27,6 +28,15 @@ final class DefaultQuickstart implements ParameterResolver {
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return SharedInstallations.get(context, Shared.class, DefaultQuickstart::start)
                 .quickstart();
+    }
+
+    /** Discards the quickstart after a class that changes it in a way that cannot be undone. */
+    static final class DiscardAfterAll implements AfterAllCallback {
+
+        @Override
+        public void afterAll(ExtensionContext context) {
+            SharedInstallations.stop(context);
+        }
     }
 
     private static Shared start() {

@@ -22,12 +22,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the console against the real services of the default quickstart. */
-@ExtendWith({ChromiumCondition.class, DefaultQuickstart.class, ConsoleTab.Extension.class})
+@ExtendWith({
+    ChromiumCondition.class,
+    DefaultQuickstart.class,
+    DefaultQuickstart.DiscardAfterAll.class,
+    ConsoleTab.Extension.class
+})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 class QuickstartConsoleIT {
 
@@ -182,7 +191,9 @@ class QuickstartConsoleIT {
         assertThat(database.primaryNode()).isEqualTo(target);
     }
 
+    /** Runs last, because a restore replaces the database and its timeline. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void restoresDroppedTable() throws Exception {
         quickstart.databaseControl().awaitHealthy(TIMEOUT);
         execute("CREATE TABLE public.console_orders AS SELECT generate_series(1, 1000) AS id");

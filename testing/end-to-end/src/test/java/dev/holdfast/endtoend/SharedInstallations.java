@@ -2,6 +2,7 @@ package dev.holdfast.endtoend;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.ClassDescriptor;
@@ -25,20 +26,22 @@ final class SharedInstallations implements ClassOrderer {
     /** Returns the installation of this type, stopping any other first. JUnit stops the last one after all tests. */
     static <T extends AutoCloseable> T get(ExtensionContext context, Class<T> type, Supplier<T> start) {
         ExtensionContext.Store store = context.getRoot().getStore(NAMESPACE);
-        if (store.get(RUNNING) instanceof AutoCloseable running) {
-            if (type.isInstance(running)) {
-                return type.cast(running);
-            }
-            store.remove(RUNNING);
+        if (!type.isInstance(store.get(RUNNING))) {
+            stop(context);
+            store.put(RUNNING, start.get());
+        }
+        return Objects.requireNonNull(store.get(RUNNING, type));
+    }
+
+    /** Stops the running installation, if any, so that the next test gets a new one. */
+    static void stop(ExtensionContext context) {
+        if (context.getRoot().getStore(NAMESPACE).remove(RUNNING) instanceof AutoCloseable running) {
             try {
                 running.close();
             } catch (Exception e) {
                 throw new IllegalStateException("could not stop the previous installation", e);
             }
         }
-        T started = start.get();
-        store.put(RUNNING, started);
-        return started;
     }
 
     @Override
