@@ -19,7 +19,9 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.DocumentFuzzRunner;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,7 @@ class PostgresStoreApiIT {
     @DynamicPropertySource
     static void store(DynamicPropertyRegistry registry) {
         PostgresForTests.freshDatabase().register(registry);
+        registry.add("holdfast.store.encryption-keys", () -> "a".repeat(32) + "," + "b".repeat(32));
         registry.add("holdfast.access.tokens[0].name", () -> "ada");
         registry.add("holdfast.access.tokens[0].sha256", () -> TokenDirectory.sha256("admin-token"));
         registry.add("holdfast.access.tokens[0].scopes", () -> "admin");
@@ -81,6 +84,13 @@ class PostgresStoreApiIT {
                     .forEach(rule -> change.delete(RegionResources.SAFETY_RULE, rule.id()));
             return true;
         });
+    }
+
+    @Test
+    void encryptsTheStoreInTheBackground(@Autowired MeterRegistry meters) {
+        await().atMost(Duration.ofSeconds(30))
+                .until(() ->
+                        meters.get("holdfast.store.encryption.pending").gauge().value() == 0);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.holdfast.api.ControlPlaneSnapshots;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.snapshot.SnapshotCodec;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.EncryptionKeys;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -40,23 +41,26 @@ class ControlPlaneSnapshotController {
 
     private final ClusterStateStore store;
     private final WriteExecutor writes;
+    private final EncryptionKeys keys;
 
-    ControlPlaneSnapshotController(ClusterStateStore store, WriteExecutor writes) {
+    ControlPlaneSnapshotController(ClusterStateStore store, WriteExecutor writes, Optional<EncryptionKeys> keys) {
         this.store = store;
         this.writes = writes;
+        this.keys = keys.orElse(EncryptionKeys.NONE);
     }
 
     @GetMapping
     @Operation(operationId = "exportControlPlane", summary = "Export the control plane's state", description = """
             Returns all declarations and resources at one revision as gzip-compressed JSON. The file contains \
-            secrets, so this requires the scope `admin`.""")
+            secrets, so this requires the scope `admin`. It is encrypted with the first key of \
+            `holdfast.store.encryption-keys`, if that is set.""")
     @ApiResponse(
             responseCode = "200",
             description = "The snapshot file",
             content = @Content(mediaType = GZIP, schema = @Schema(type = "string", format = "binary")))
     ResponseEntity<byte[]> exportSnapshot() {
         ControlPlaneSnapshot snapshot = store.read(ControlPlaneSnapshot::of);
-        byte[] file = SnapshotCodec.encode(snapshot);
+        byte[] file = SnapshotCodec.encode(snapshot, keys);
         log.info(
                 "{} exported the control plane's state at revision {}",
                 Caller.current().name(),
@@ -87,7 +91,7 @@ class ControlPlaneSnapshotController {
                     @RequestParam(defaultValue = "false")
                     boolean merge,
             WriteRequest write) {
-        ControlPlaneSnapshot snapshot = SnapshotCodec.decode(file);
+        ControlPlaneSnapshot snapshot = SnapshotCodec.decode(file, keys);
         String caller = Caller.current().name();
         return writes.execute(write, Optional.of(file), change -> {
             write.preconditions().require("the control-plane snapshot", Optional.empty());

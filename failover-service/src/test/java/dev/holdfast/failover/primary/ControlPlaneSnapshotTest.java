@@ -35,6 +35,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.snapshot.SnapshotCodec;
 import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.EncryptionKeys;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -274,7 +275,7 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
         byte[] file = CLUSTERS.store.dryRun(change -> {
             change.record(StoreFixtures.entry(EventType.NODE_DELETED));
             change.delete(successor);
-            return SnapshotCodec.encode(ControlPlaneSnapshot.of(change));
+            return SnapshotCodec.encode(ControlPlaneSnapshot.of(change), EncryptionKeys.NONE);
         });
         postAs("operate", "/switchover", "{\"target\": \"" + successor + "\"}").andExpect(status().isAccepted());
         awaitSteady();

@@ -4,6 +4,8 @@ import dev.holdfast.api.ControlPlaneSnapshots;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.platform.store.DecryptionException;
+import dev.holdfast.platform.store.EncryptionKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -20,6 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Reads and writes snapshot files. A file is a JSON object with the fields {@code format}, {@code formatVersion} and
  * {@code state}, compressed with gzip (RFC 1952). The CRC-32 and the length in the gzip trailer detect damage.
+ *
+ * <p>An encrypted file has {@code encryptedFile}, the ciphertext of such a file, in place of {@code state}.
  */
 public final class SnapshotCodec {
 
@@ -38,15 +42,26 @@ public final class SnapshotCodec {
 
     private record Envelope(String format, int formatVersion, ControlPlaneSnapshot state) {}
 
+    private record EncryptedEnvelope(String format, int formatVersion, String encryptedFile) {}
+
     private SnapshotCodec() {}
 
     /**
-     * Returns the content of the file.
+     * Returns the content of the file, encrypted with the first key if there is one.
      *
      * @throws ProblemException if the file would be too large to import
      */
-    public static byte[] encode(ControlPlaneSnapshot snapshot) {
-        byte[] json = JSON.writeValueAsBytes(new Envelope(FORMAT, FORMAT_VERSION, snapshot));
+    public static byte[] encode(ControlPlaneSnapshot snapshot, EncryptionKeys keys) {
+        byte[] file = compress(new Envelope(FORMAT, FORMAT_VERSION, snapshot));
+        if (keys.fingerprints().isEmpty()) {
+            return file;
+        }
+        String ciphertext = keys.encrypt(keys.fingerprints().getFirst(), file);
+        return compress(new EncryptedEnvelope(FORMAT, FORMAT_VERSION, ciphertext));
+    }
+
+    private static byte[] compress(Object envelope) {
+        byte[] json = JSON.writeValueAsBytes(envelope);
         if (json.length > ControlPlaneSnapshots.MAX_BYTES) {
             throw new ProblemException(
                     STATE_TOO_LARGE,
@@ -65,16 +80,18 @@ public final class SnapshotCodec {
     /**
      * Parses the content of a file. Unknown fields are errors, so that no setting of a newer release is dropped.
      *
-     * @throws ProblemException with {@link #INVALID_SNAPSHOT} if the file is damaged, foreign or unsupported
+     * @throws ProblemException with {@link #INVALID_SNAPSHOT} if the file is damaged, foreign or unsupported, or if
+     *     its key is missing
      */
-    public static ControlPlaneSnapshot decode(byte[] file) {
-        JsonNode envelope = parse(decompress(file));
-        if (!envelope.path("format").asString("").equals(FORMAT)) {
-            throw foreignFile("its field format is not " + FORMAT);
-        }
-        if (envelope.path("formatVersion").asInt(0) != FORMAT_VERSION) {
-            throw invalid("formatVersion must be %d (got %s). Import it with the release that exported it."
-                    .formatted(FORMAT_VERSION, envelope.path("formatVersion")));
+    public static ControlPlaneSnapshot decode(byte[] file, EncryptionKeys keys) {
+        JsonNode envelope = readEnvelope(file);
+        if (envelope.path("encryptedFile").isString()) {
+            try {
+                envelope =
+                        readEnvelope(keys.decrypt(envelope.path("encryptedFile").asString()));
+            } catch (DecryptionException e) {
+                throw invalid("Cannot decrypt the snapshot: " + e.getMessage() + ".");
+            }
         }
         if (!envelope.path("state").isObject()) {
             throw foreignFile("it has no field state");
@@ -85,6 +102,18 @@ public final class SnapshotCodec {
             throw invalid("This release cannot read the snapshot: %s. Import it with the release that exported it."
                     .formatted(e.getOriginalMessage()));
         }
+    }
+
+    private static JsonNode readEnvelope(byte[] file) {
+        JsonNode envelope = parse(decompress(file));
+        if (!envelope.path("format").asString("").equals(FORMAT)) {
+            throw foreignFile("its field format is not " + FORMAT);
+        }
+        if (envelope.path("formatVersion").asInt(0) != FORMAT_VERSION) {
+            throw invalid("formatVersion must be %d (got %s). Import it with the release that exported it."
+                    .formatted(FORMAT_VERSION, envelope.path("formatVersion")));
+        }
+        return envelope;
     }
 
     private static byte[] decompress(byte[] file) {

@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store;
 
 /** Indicates that the store is unreachable or did not respond in time. A later retry may succeed. */
-public final class StoreUnavailableException extends StoreException {
+public sealed class StoreUnavailableException extends StoreException permits DecryptionException {
 
     private static final long serialVersionUID = 1L;
 

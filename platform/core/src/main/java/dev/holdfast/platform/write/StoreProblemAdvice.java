@@ -2,6 +2,7 @@ package dev.holdfast.platform.write;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.platform.store.DecryptionException;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StoreUnavailableException;
@@ -35,6 +36,13 @@ class StoreProblemAdvice {
         String detail = "The state store is unavailable. The change may or may not have been committed;"
                 + " retry with the same Idempotency-Key.";
         return problems.toResponse(new ProblemException(ProblemCode.STORE_UNAVAILABLE, detail), headers);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Object> handleDecryptionFailure(DecryptionException e) {
+        log.warn("Cannot decrypt the state store: {}", e.getMessage());
+        return problems.problemResponse(
+                ProblemCode.STORE_UNAVAILABLE, "Cannot decrypt the state store: " + e.getMessage() + ".");
     }
 
     @ExceptionHandler

@@ -8,11 +8,15 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.store.EncryptionKeys;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
@@ -31,13 +35,33 @@ class SnapshotCodecTest {
 
     @Test
     void readsVersion1() throws IOException {
-        ControlPlaneSnapshot snapshot = SnapshotCodec.decode(gzip(VERSION_1));
+        ControlPlaneSnapshot snapshot = SnapshotCodec.decode(gzip(VERSION_1), EncryptionKeys.NONE);
 
         assertThat(snapshot.revision()).isEqualTo(new Revision(7));
         assertThat(snapshot.primaries()).containsEntry(new ClusterId("db"), new NodeId("db-1"));
         assertThat(snapshot.resources().getFirst().document().path("text").asString())
                 .isEqualTo("hello");
-        assertThat(SnapshotCodec.decode(SnapshotCodec.encode(snapshot))).isEqualTo(snapshot);
+        assertThat(SnapshotCodec.decode(SnapshotCodec.encode(snapshot, EncryptionKeys.NONE), EncryptionKeys.NONE))
+                .isEqualTo(snapshot);
+    }
+
+    @Test
+    void encryptsWithTheFirstKeyAndDecryptsWithAny() throws IOException {
+        EncryptionKeys old = new EncryptionKeys(List.of("a".repeat(32)));
+        EncryptionKeys both = new EncryptionKeys(List.of("b".repeat(32), "a".repeat(32)));
+        ControlPlaneSnapshot snapshot = SnapshotCodec.decode(gzip(VERSION_1), both);
+
+        byte[] file = SnapshotCodec.encode(snapshot, old);
+
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(file)).readAllBytes())
+                .asString(StandardCharsets.UTF_8)
+                .doesNotContain("hello");
+        assertThat(SnapshotCodec.decode(file, both)).isEqualTo(snapshot);
+        assertRejected(
+                file,
+                "holdfast.store.encryption-keys must contain the key with fingerprint "
+                        + old.fingerprints().getFirst());
+        assertRejected(SnapshotCodec.encode(snapshot, both), both.fingerprints().getFirst());
     }
 
     @Test
@@ -73,7 +97,7 @@ class SnapshotCodecTest {
     }
 
     private static void assertRejected(byte[] file, String detail) {
-        assertThatThrownBy(() -> SnapshotCodec.decode(file))
+        assertThatThrownBy(() -> SnapshotCodec.decode(file, EncryptionKeys.NONE))
                 .hasMessageContaining(detail)
                 .isInstanceOfSatisfying(
                         ProblemException.class,

@@ -28,7 +28,8 @@ abstract class ImportContract extends ResourceContract {
         });
         Item child = find(view -> view.resource(CHILD, "shop", 1)).orElseThrow();
         ControlPlaneSnapshot exported = store.read(ControlPlaneSnapshot::of);
-        ControlPlaneSnapshot decoded = SnapshotCodec.decode(SnapshotCodec.encode(exported));
+        ControlPlaneSnapshot decoded =
+                SnapshotCodec.decode(SnapshotCodec.encode(exported, EncryptionKeys.NONE), EncryptionKeys.NONE);
         assertThat(decoded).isEqualTo(exported);
         assertThat(decoded.resources())
                 .extracting(resource -> resource.id().kind())

@@ -26,14 +26,17 @@ class ClusterRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ClusterRow() {}
 
-    ClusterRow(Cluster cluster) {
+    ClusterRow(Cluster cluster, ColumnCipher cipher) {
         this.id = cluster.id().value();
-        this.settings = ColumnCodec.write(cluster.settings());
+        this.settings = cipher.encrypt(ColumnCodec.write(cluster.settings()));
         this.version = cluster.version().value();
     }
 
-    Cluster toCluster() {
-        return new Cluster(new ClusterId(id), ColumnCodec.read(settings, ClusterSettings.class), new Revision(version));
+    Cluster toCluster(ColumnCipher cipher) {
+        return new Cluster(
+                new ClusterId(id),
+                ColumnCodec.read(cipher.decrypt(settings), ClusterSettings.class),
+                new Revision(version));
     }
 
     interface Queries extends Repository<ClusterRow, String> {

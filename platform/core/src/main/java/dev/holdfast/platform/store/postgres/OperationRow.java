@@ -80,7 +80,7 @@ class OperationRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     OperationRow() {}
 
-    OperationRow(Operation operation) {
+    OperationRow(Operation operation, ColumnCipher cipher) {
         this.id = operation.id().value();
         this.type = operation.type();
         this.subjectKind = operation.subject().kind();
@@ -89,8 +89,8 @@ class OperationRow {
         this.parent = operation.parent().map(OperationId::value).orElse(null);
         this.node = operation.subject().node().map(NodeId::value).orElse(null);
         this.state = operation.state();
-        this.parameters = ColumnCodec.write(operation.parameters());
-        this.steps = ColumnCodec.write(operation.steps());
+        this.parameters = cipher.encrypt(ColumnCodec.write(operation.parameters()));
+        this.steps = cipher.encrypt(ColumnCodec.write(operation.steps()));
         this.startedBy = operation.startedBy();
         this.startedAt = ColumnCodec.truncateToMicros(operation.startedAt());
         this.endedAt = operation.endedAt().map(ColumnCodec::truncateToMicros).orElse(null);
@@ -98,7 +98,7 @@ class OperationRow {
         this.version = operation.version().value();
     }
 
-    Operation toOperation() {
+    Operation toOperation(ColumnCipher cipher) {
         return new Operation(
                 new OperationId(id),
                 type,
@@ -107,8 +107,8 @@ class OperationRow {
                 List.of(ColumnCodec.read(locks, String[].class)),
                 Optional.ofNullable(parent).map(OperationId::new),
                 state,
-                ColumnCodec.readValues(parameters),
-                List.of(ColumnCodec.read(steps, OperationStep[].class)),
+                ColumnCodec.readValues(cipher.decrypt(parameters)),
+                List.of(ColumnCodec.read(cipher.decrypt(steps), OperationStep[].class)),
                 startedBy,
                 startedAt,
                 Optional.ofNullable(endedAt),

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.MDC;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A transaction that holds the lock on the revision counter. The lock makes a version check followed by a write an
@@ -64,8 +65,13 @@ final class PostgresChange extends PostgresView implements StateChange {
     private Revision latest;
     private Duration maxDuration = MAX_DURATION;
 
-    PostgresChange(StoreRepositories tables, Duration observerTtl, RevisionCounter locked, LongSupplier nanoClock) {
-        super(tables, observerTtl, locked);
+    PostgresChange(
+            StoreRepositories tables,
+            Duration observerTtl,
+            RevisionCounter locked,
+            ColumnCipher cipher,
+            LongSupplier nanoClock) {
+        super(tables, observerTtl, locked, cipher);
         this.nanoClock = nanoClock;
         this.lockedAt = nanoClock.getAsLong();
         this.before = locked.revision();
@@ -130,9 +136,9 @@ final class PostgresChange extends PostgresView implements StateChange {
     public Cluster put(Cluster cluster) {
         Optional<Cluster> stored = cluster(cluster.id());
         requireVersion("cluster " + cluster.id(), stored.map(Cluster::version), cluster.version());
-        ClusterRow row = new ClusterRow(cluster.withVersion(latest));
+        ClusterRow row = new ClusterRow(cluster.withVersion(latest), cipher);
         write(stored.isPresent(), row);
-        return row.toCluster();
+        return row.toCluster(cipher);
     }
 
     @Override
@@ -305,7 +311,7 @@ final class PostgresChange extends PostgresView implements StateChange {
                 find(ResourceRow.class, ResourceRow.Key.of(id)).map(row -> new Revision(row.version));
         requireVersion(id.toString(), stored, type.version().apply(resource));
         T next = type.withVersion().apply(resource, latest);
-        write(stored.isPresent(), new ResourceRow(type, next));
+        write(stored.isPresent(), new ResourceRow(type, next, cipher));
         return next;
     }
 
@@ -329,6 +335,10 @@ final class PostgresChange extends PostgresView implements StateChange {
     public void insertResources(Collection<StoredResource> resources) {
         requireRecorded();
         checkDeadline();
+        List<StoredResource> rows = resources.stream()
+                .map(resource -> resource.withDocument(
+                        ColumnCodec.read(cipher.encrypt(ColumnCodec.write(resource.document())), JsonNode.class)))
+                .toList();
         // Foreign keys are checked at the end of the statement, so a resource may precede its parent.
         jdbc.sql("""
                 INSERT INTO resource (kind, key, cluster_id, region_id, parent_kind, parent_key, document, version)
@@ -336,7 +346,7 @@ final class PostgresChange extends PostgresView implements StateChange {
                        document, version
                 FROM jsonb_to_recordset(CAST(:rows AS jsonb))
                     AS given (id jsonb, cluster text, region text, parent jsonb, document jsonb, version bigint)\
-                """).param("rows", ColumnCodec.write(List.copyOf(resources))).update();
+                """).param("rows", ColumnCodec.write(rows)).update();
     }
 
     @Override
@@ -347,9 +357,9 @@ final class PostgresChange extends PostgresView implements StateChange {
         if (stored.isEmpty() && activeOperations().stream().anyMatch(other -> operation.holdsAny(other.locks()))) {
             throw new IllegalStateException("another operation holds one of the locks " + operation.locks());
         }
-        OperationRow row = new OperationRow(operation.withVersion(latest));
+        OperationRow row = new OperationRow(operation.withVersion(latest), cipher);
         write(stored.isPresent(), row);
-        return row.toOperation();
+        return row.toOperation(cipher);
     }
 
     @Override
@@ -415,10 +425,10 @@ final class PostgresChange extends PostgresView implements StateChange {
                     """)
                 .param("service", response.service())
                 .param("key", response.key())
-                .param("requestDigest", response.requestDigest())
+                .param("requestDigest", cipher.encrypt(response.requestDigest()))
                 .param("status", response.status())
                 .param("headers", response.headers())
-                .param("body", response.body())
+                .param("body", cipher.encrypt(response.body()))
                 .param("at", ColumnCodec.truncateToMicros(response.at()).atOffset(ZoneOffset.UTC))
                 .update();
     }

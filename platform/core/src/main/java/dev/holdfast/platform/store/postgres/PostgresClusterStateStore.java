@@ -20,6 +20,7 @@ final class PostgresClusterStateStore implements ClusterStateStore {
     private final StoreTransactions transactions;
     private final StoreRepositories tables;
     private final ChangeFeed feed;
+    private final StoreEncryption encryption;
     private final Duration observerTtl;
     private final LongSupplier nanoClock;
     private final Timer lockWait;
@@ -29,12 +30,14 @@ final class PostgresClusterStateStore implements ClusterStateStore {
             StoreTransactions transactions,
             StoreRepositories tables,
             ChangeFeed feed,
+            StoreEncryption encryption,
             Duration observerTtl,
             LongSupplier nanoClock,
             MeterRegistry meters) {
         this.transactions = transactions;
         this.tables = tables;
         this.feed = feed;
+        this.encryption = encryption;
         this.observerTtl = observerTtl;
         this.nanoClock = nanoClock;
         this.lockWait = Timer.builder("holdfast.store.lock.wait")
@@ -47,8 +50,10 @@ final class PostgresClusterStateStore implements ClusterStateStore {
 
     @Override
     public <T> T read(Function<? super StateView, ? extends T> query) {
-        return transactions.read(
-                () -> query.apply(new PostgresView(tables, observerTtl, RevisionCounter.read(tables.jdbc()))));
+        return transactions.read(() -> {
+            RevisionCounter counter = RevisionCounter.read(tables.jdbc());
+            return query.apply(new PostgresView(tables, observerTtl, counter, encryption.cipherFor(counter)));
+        });
     }
 
     @Override
@@ -65,7 +70,8 @@ final class PostgresClusterStateStore implements ClusterStateStore {
         RevisionCounter locked = lockWait.record(() -> RevisionCounter.lock(tables.jdbc()));
         Timer.Sample held = Timer.start();
         try {
-            PostgresChange change = new PostgresChange(tables, observerTtl, locked, nanoClock);
+            ColumnCipher cipher = encryption.cipherForChange(locked, tables.jdbc());
+            PostgresChange change = new PostgresChange(tables, observerTtl, locked, cipher, nanoClock);
             T result = work.apply(change);
             change.finish();
             return result;

@@ -13,14 +13,16 @@ final class PostgresReplicaReports implements ReplicaReports {
 
     /** Symmetric, so that a report expires even if the store's clock was set back. */
     private static final String IS_CURRENT =
-            "abs(extract(epoch FROM clock_timestamp() - reported_at)) < " + TIME_TO_LIVE.toSeconds();
+            "abs(extract(epoch FROM clock_timestamp() - replica.reported_at)) < " + TIME_TO_LIVE.toSeconds();
 
     private static final Logger log = LoggerFactory.getLogger(PostgresReplicaReports.class);
 
     private final StoreTransactions transactions;
     private final JdbcClient jdbc;
+    private final String encryptionKey;
 
-    PostgresReplicaReports(StoreTransactions transactions, JdbcClient jdbc) {
+    PostgresReplicaReports(StoreTransactions transactions, JdbcClient jdbc, String encryptionKey) {
+        this.encryptionKey = encryptionKey;
         this.transactions = transactions;
         this.jdbc = jdbc;
     }
@@ -31,13 +33,24 @@ final class PostgresReplicaReports implements ReplicaReports {
         transactions.write(() -> {
             jdbc.sql("""
                     WITH seen AS (
-                        INSERT INTO replica (id, reported_at) VALUES (:replica, clock_timestamp())
-                        ON CONFLICT (id) DO UPDATE SET reported_at = excluded.reported_at
+                        INSERT INTO replica (id, reported_at, encryption_key) VALUES (:replica, clock_timestamp(), :key)
+                        ON CONFLICT (id) DO UPDATE SET reported_at = excluded.reported_at,
+                            reporting_since = CASE WHEN %s THEN replica.reporting_since ELSE excluded.reported_at END
                         RETURNING id)
                     INSERT INTO replica_report (replica_id, document) SELECT id, :document FROM seen
-                    ON CONFLICT (replica_id) DO UPDATE SET document = excluded.document""").param("replica", replica).param("document", document).update();
-            return jdbc.sql("DELETE FROM replica WHERE id IN (SELECT id FROM replica WHERE NOT " + IS_CURRENT
-                            + " FOR UPDATE SKIP LOCKED)")
+                    ON CONFLICT (replica_id) DO UPDATE SET document = excluded.document""".formatted(IS_CURRENT))
+                    .param("replica", replica)
+                    .param("key", encryptionKey)
+                    .param("document", document)
+                    .update();
+            // After a store outage, every report has expired. Deleting them at once would allow the activation of a key
+            // that running replicas lack.
+            return jdbc.sql("""
+                    DELETE FROM replica WHERE id IN (SELECT id FROM replica WHERE NOT %s FOR UPDATE SKIP LOCKED)
+                    AND EXISTS (SELECT FROM replica WHERE id = :replica
+                        AND abs(extract(epoch FROM reported_at - reporting_since)) >= :seconds)""".formatted(IS_CURRENT))
+                    .param("replica", replica)
+                    .param("seconds", TIME_TO_LIVE.toSeconds())
                     .update();
         });
     }

@@ -3,22 +3,34 @@ package dev.holdfast.platform.store.postgres;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcilerAutoConfiguration;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.DecryptionException;
+import dev.holdfast.platform.store.EncryptionKeys;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.StoreRetention;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -53,7 +65,8 @@ import org.springframework.transaction.PlatformTransactionManager;
             DataSourceAutoConfiguration.class,
             FlywayAutoConfiguration.class,
             JdbcClientAutoConfiguration.class,
-            HibernateJpaAutoConfiguration.class
+            HibernateJpaAutoConfiguration.class,
+            ReconcilerAutoConfiguration.class
         },
         before = AvailabilityHealthContributorAutoConfiguration.class)
 @ConditionalOnClass(HibernateJpaAutoConfiguration.class)
@@ -65,12 +78,53 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Import(StoreRepositories.class)
 public class PostgresStoreAutoConfiguration {
 
+    private static final Logger log = LoggerFactory.getLogger(PostgresStoreAutoConfiguration.class);
+
+    @Bean
+    EncryptionKeys encryptionKeys(StoreProperties properties) {
+        EncryptionKeys keys = new EncryptionKeys(properties.encryptionKeys());
+        if (keys.fingerprints().isEmpty()) {
+            log.warn("Secrets are not encrypted in the store or in snapshots; set {}", EncryptionKeys.SETTING);
+        } else {
+            log.info("The fingerprints of {} are {}", EncryptionKeys.SETTING, keys.fingerprints());
+        }
+        return keys;
+    }
+
+    @Bean
+    StoreEncryption storeEncryption(EncryptionKeys keys) {
+        return new StoreEncryption(keys);
+    }
+
+    @Bean
+    ReencryptionReconciler reencryptionReconciler(
+            StoreTransactions transactions,
+            JdbcClient jdbc,
+            StoreEncryption encryption,
+            Optional<MeterRegistry> meters) {
+        ReencryptionReconciler reconciler = new ReencryptionReconciler(transactions, jdbc, encryption);
+        Gauge.builder("holdfast.store.encryption.pending", () -> reconciler.isPending() ? 1 : 0)
+                .description(
+                        "0 if the store requires no encryption key other than the first of this replica, otherwise 1")
+                .register(meters.orElseGet(SimpleMeterRegistry::new));
+        return reconciler;
+    }
+
+    @Bean
+    @ConditionalOnBean(ReconcilerRuntime.class)
+    Controller<String> reencryptionController(ReconcilerRuntime runtime, ReencryptionReconciler reconciler) {
+        ControllerOptions options = new ControllerOptions(
+                ReencryptionReconciler.NAME, 1, Duration.ofSeconds(15), ReencryptionReconciler.INTERVAL);
+        return runtime.newController(options, reconciler);
+    }
+
     @Bean
     StoreTransactions storeTransactions(
             PlatformTransactionManager manager,
             JdbcTemplate jdbc,
             DataSource dataSource,
-            Optional<StoreMigration> migration) {
+            Optional<StoreMigration> migration,
+            StoreEncryption encryption) {
         HikariDataSource pool = requireHikariPool(dataSource);
         return new StoreTransactions(
                 manager,
@@ -82,7 +136,15 @@ public class PostgresStoreAutoConfiguration {
                         connections.softEvictConnections();
                     }
                 },
-                () -> migration.flatMap(StoreMigration::pendingReason));
+                () -> {
+                    migration.flatMap(StoreMigration::pendingReason).ifPresent(reason -> {
+                        throw new StoreUnavailableException(
+                                reason, new SQLTransientException("the schema migration is pending"));
+                    });
+                    encryption.missingKey().ifPresent(reason -> {
+                        throw new DecryptionException(reason);
+                    });
+                });
     }
 
     @Bean
@@ -99,12 +161,14 @@ public class PostgresStoreAutoConfiguration {
             StoreTransactions transactions,
             StoreRepositories tables,
             ChangeFeed feed,
+            StoreEncryption encryption,
             StoreProperties properties,
             Optional<MeterRegistry> meters) {
         return new PostgresClusterStateStore(
                 transactions,
                 tables,
                 feed,
+                encryption,
                 properties.observerTtl(),
                 System::nanoTime,
                 meters.orElseGet(SimpleMeterRegistry::new));
@@ -126,8 +190,8 @@ public class PostgresStoreAutoConfiguration {
     }
 
     @Bean
-    ReplicaReports replicaReports(StoreTransactions transactions, JdbcClient jdbc) {
-        return new PostgresReplicaReports(transactions, jdbc);
+    ReplicaReports replicaReports(StoreTransactions transactions, JdbcClient jdbc, StoreEncryption encryption) {
+        return new PostgresReplicaReports(transactions, jdbc, encryption.firstKey());
     }
 
     @Bean
@@ -148,16 +212,17 @@ public class PostgresStoreAutoConfiguration {
 
         /**
          * Replaces Spring's indicator. The service is ready once Spring reports readiness and the migration has
-         * completed.
+         * completed, unless it lacks an encryption key.
          */
         @Bean
         @ConditionalOnBean(ApplicationAvailability.class)
         ReadinessStateHealthIndicator readinessStateHealthIndicator(
-                ApplicationAvailability availability, StoreMigration migration) {
+                ApplicationAvailability availability, StoreMigration migration, StoreEncryption encryption) {
             return new ReadinessStateHealthIndicator(availability) {
                 @Override
                 protected AvailabilityState getState(ApplicationAvailability state) {
                     return migration.pendingReason().isPresent()
+                                    || encryption.missingKey().isPresent()
                             ? ReadinessState.REFUSING_TRAFFIC
                             : super.getState(state);
                 }

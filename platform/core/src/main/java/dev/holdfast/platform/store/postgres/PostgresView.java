@@ -51,11 +51,13 @@ class PostgresView implements StateView {
 
     final StoreRepositories tables;
     final JdbcClient jdbc;
+    final ColumnCipher cipher;
     private final Duration observerTtl;
     private final Instant now;
     private final Revision revision;
 
-    PostgresView(StoreRepositories tables, Duration observerTtl, RevisionCounter counter) {
+    PostgresView(StoreRepositories tables, Duration observerTtl, RevisionCounter counter, ColumnCipher cipher) {
+        this.cipher = cipher;
         this.tables = tables;
         this.jdbc = tables.jdbc();
         this.observerTtl = observerTtl;
@@ -63,27 +65,36 @@ class PostgresView implements StateView {
         this.revision = counter.revision;
     }
 
-    /** The latest revision and the store's time when it was read. */
-    record RevisionCounter(Revision revision, Instant now) {
+    /**
+     * The latest revision and the store's time when it was read.
+     *
+     * @param encryptionKeys the fingerprints of the keys that stored values may need, the active one first
+     * @param encryptionEpoch incremented whenever the active key changes
+     */
+    record RevisionCounter(Revision revision, Instant now, List<String> encryptionKeys, long encryptionEpoch) {
+
+        private static final String COLUMNS = "value, encryption_keys, encryption_epoch";
 
         /** Reads the counter without waiting for changes. */
         static RevisionCounter read(JdbcClient jdbc) {
-            return query(jdbc, "SELECT value, clock_timestamp() AS now FROM revision_counter");
+            return query(jdbc, "SELECT " + COLUMNS + ", clock_timestamp() AS now FROM revision_counter");
         }
 
         /** Locks the counter, which serializes changes. The clock is read only after the lock is acquired. */
         static RevisionCounter lock(JdbcClient jdbc) {
             return query(jdbc, """
-                WITH locked AS MATERIALIZED (SELECT value FROM revision_counter FOR UPDATE)
-                SELECT value, clock_timestamp() AS now FROM locked\
-                """);
+                WITH locked AS MATERIALIZED (SELECT %s FROM revision_counter FOR UPDATE)
+                SELECT *, clock_timestamp() AS now FROM locked\
+                """.formatted(COLUMNS));
         }
 
         private static RevisionCounter query(JdbcClient jdbc, String sql) {
             return jdbc.sql(sql)
                     .query((row, number) -> new RevisionCounter(
                             new Revision(row.getLong("value")),
-                            row.getObject("now", OffsetDateTime.class).toInstant()))
+                            row.getObject("now", OffsetDateTime.class).toInstant(),
+                            List.of((String[]) row.getArray("encryption_keys").getArray()),
+                            row.getLong("encryption_epoch")))
                     .single();
         }
     }
@@ -115,12 +126,12 @@ class PostgresView implements StateView {
 
     @Override
     public List<Cluster> clusters() {
-        return map(tables.clusters().findAllByOrderById(), ClusterRow::toCluster);
+        return map(tables.clusters().findAllByOrderById(), row -> row.toCluster(cipher));
     }
 
     @Override
     public Optional<Cluster> cluster(ClusterId id) {
-        return find(ClusterRow.class, id.value()).map(ClusterRow::toCluster);
+        return find(ClusterRow.class, id.value()).map(row -> row.toCluster(cipher));
     }
 
     @Override
@@ -206,7 +217,7 @@ class PostgresView implements StateView {
 
     @Override
     public <T> Optional<T> resource(ResourceType<T> type, Object... key) {
-        return find(ResourceRow.class, ResourceRow.Key.of(type.id(key))).map(row -> row.toResource(type));
+        return find(ResourceRow.class, ResourceRow.Key.of(type.id(key))).map(row -> row.toResource(type, cipher));
     }
 
     @Override
@@ -214,12 +225,12 @@ class PostgresView implements StateView {
         Sort order = Sort.by(query.descending() ? Sort.Direction.DESC : Sort.Direction.ASC, "id.name");
         return map(
                 tables.resources().findRange(type.kind(), query.from(), query.to(), order, Limit.of(query.limit())),
-                row -> row.toResource(type));
+                row -> row.toResource(type, cipher));
     }
 
     @Override
     public List<StoredResource> storedResources() {
-        return map(tables.resources().findAllOrdered(), ResourceRow::toStoredResource);
+        return map(tables.resources().findAllOrdered(), row -> row.toStoredResource(cipher));
     }
 
     @Override
@@ -265,7 +276,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<Operation> operation(OperationId id) {
-        return find(OperationRow.class, id.value()).map(OperationRow::toOperation);
+        return find(OperationRow.class, id.value()).map(row -> row.toOperation(cipher));
     }
 
     @Override
@@ -279,14 +290,14 @@ class PostgresView implements StateView {
 
     @Override
     public List<Operation> activeOperations() {
-        return map(tables.operations().findByStateInOrderByStartedAtAscIdAsc(ACTIVE), OperationRow::toOperation);
+        return map(tables.operations().findByStateInOrderByStartedAtAscIdAsc(ACTIVE), row -> row.toOperation(cipher));
     }
 
     @Override
     public List<Operation> operations(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before, int limit) {
         Specification<OperationRow> matching = OperationRow.filterSpecification(cluster, state, before);
-        return map(findLatest(tables.operations(), matching, "version", limit), OperationRow::toOperation);
+        return map(findLatest(tables.operations(), matching, "version", limit), row -> row.toOperation(cipher));
     }
 
     @Override
@@ -294,7 +305,7 @@ class PostgresView implements StateView {
             String type, Optional<ClusterId> cluster, Optional<Revision> before, int limit) {
         Specification<OperationRow> matching = OperationRow.filterSpecification(cluster, Optional.empty(), before)
                 .and((row, _, criteria) -> criteria.equal(row.get("type"), type));
-        return map(findLatest(tables.operations(), matching, "version", limit), OperationRow::toOperation);
+        return map(findLatest(tables.operations(), matching, "version", limit), row -> row.toOperation(cipher));
     }
 
     @Override
@@ -305,10 +316,10 @@ class PostgresView implements StateView {
                 .query((row, number) -> new IdempotencyRecord(
                         row.getString("service"),
                         row.getString("key"),
-                        row.getString("request_digest"),
+                        cipher.decrypt(row.getString("request_digest")),
                         row.getInt("status"),
                         row.getString("headers"),
-                        row.getString("body"),
+                        cipher.decrypt(row.getString("body")),
                         row.getObject("at", OffsetDateTime.class).toInstant()))
                 .optional();
     }

@@ -52,22 +52,22 @@ class ResourceRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ResourceRow() {}
 
-    <T> ResourceRow(ResourceType<T> type, T value) {
+    <T> ResourceRow(ResourceType<T> type, T value, ColumnCipher cipher) {
         Optional<ResourceType.Id> parent = type.parent().apply(value);
         this.id = Key.of(type.idOf(value));
         this.cluster = type.cluster().apply(value).map(ClusterId::value).orElse(null);
         this.region = type.region().apply(value).map(RegionId::value).orElse(null);
         this.parentKind = parent.map(ResourceType.Id::kind).orElse(null);
         this.parentKey = parent.map(ResourceType.Id::key).orElse(null);
-        this.document = ColumnCodec.write(value);
+        this.document = cipher.encrypt(ColumnCodec.write(value));
         this.version = type.version().apply(value).value();
     }
 
-    <T> T toResource(ResourceType<T> type) {
-        return ColumnCodec.read(document, type.javaType());
+    <T> T toResource(ResourceType<T> type, ColumnCipher cipher) {
+        return ColumnCodec.read(cipher.decrypt(document), type.javaType());
     }
 
-    StoredResource toStoredResource() {
+    StoredResource toStoredResource(ColumnCipher cipher) {
         return new StoredResource(
                 new ResourceType.Id(id.kind(), id.name()),
                 Optional.ofNullable(cluster).map(ClusterId::new),
@@ -75,7 +75,7 @@ class ResourceRow {
                 parentKind == null || parentKey == null
                         ? Optional.empty()
                         : Optional.of(new ResourceType.Id(parentKind, parentKey)),
-                ColumnCodec.read(document, JsonNode.class),
+                ColumnCodec.read(cipher.decrypt(document), JsonNode.class),
                 new Revision(version));
     }
 

@@ -3,7 +3,6 @@ package dev.holdfast.platform.store.postgres;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -57,7 +56,7 @@ final class StoreTransactions {
     private final PlatformTransactionManager manager;
     private final JdbcTemplate jdbc;
     private final Runnable onReadOnlyServer;
-    private final Supplier<Optional<String>> migrationPending;
+    private final Runnable requireUsable;
     private final Semaphore changePermits;
 
     /**
@@ -65,19 +64,19 @@ final class StoreTransactions {
      *
      * @param poolSize the maximum number of pooled connections
      * @param onReadOnlyServer called when a connected server turns out not to be the primary
-     * @param migrationPending why the schema is not usable yet, or empty if it is
+     * @param requireUsable throws {@link StoreUnavailableException} if this replica must not use the store
      */
     StoreTransactions(
             PlatformTransactionManager manager,
             JdbcTemplate jdbc,
             int poolSize,
             Runnable onReadOnlyServer,
-            Supplier<Optional<String>> migrationPending) {
+            Runnable requireUsable) {
         this.manager = manager;
         this.jdbc = jdbc;
         this.changePermits = new Semaphore(Math.max(1, poolSize / 2), true);
         this.onReadOnlyServer = onReadOnlyServer;
-        this.migrationPending = migrationPending;
+        this.requireUsable = requireUsable;
     }
 
     /** Runs {@code work} on a read-only snapshot. */
@@ -132,9 +131,7 @@ final class StoreTransactions {
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException("nested store calls are not allowed");
         }
-        migrationPending.get().ifPresent(reason -> {
-            throw new StoreUnavailableException(reason, new SQLTransientException("the schema migration is pending"));
-        });
+        requireUsable.run();
         for (int attempt = 1; ; attempt++) {
             try {
                 return call.get();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +44,16 @@ public final class PostgresForTests {
             registry.add("spring.datasource.url", () -> url);
             registry.add("spring.datasource.username", () -> username);
             registry.add("spring.datasource.password", () -> password);
+        }
+
+        /** Returns every row of every table as text. */
+        public String dump() throws SQLException {
+            try (Connection connection = connect();
+                    Statement statement = connection.createStatement();
+                    ResultSet dump = statement.executeQuery("SELECT schema_to_xml('public', false, false, '')")) {
+                dump.next();
+                return dump.getString(1);
+            }
         }
 
         Connection connect() throws SQLException {

@@ -1,6 +1,7 @@
 package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.EncryptionKeys;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
@@ -67,9 +68,46 @@ public final class PostgresStoreFixture implements AutoCloseable {
                 context.getBean(StoreTransactions.class),
                 context.getBean(StoreRepositories.class),
                 feed,
+                context.getBean(StoreEncryption.class),
                 context.getBean(StoreProperties.class).observerTtl(),
                 nanoClock,
                 new SimpleMeterRegistry());
+    }
+
+    /** Returns the store as a replica with these encryption keys sees it. It shares this fixture's connections. */
+    Replica replica(String... keys) {
+        StoreEncryption encryption = new StoreEncryption(new EncryptionKeys(List.of(keys)));
+        StoreTransactions transactions = context.getBean(StoreTransactions.class);
+        StoreRepositories tables = context.getBean(StoreRepositories.class);
+        return new Replica(
+                new PostgresClusterStateStore(
+                        transactions,
+                        tables,
+                        context.getBean(ChangeFeed.class),
+                        encryption,
+                        context.getBean(StoreProperties.class).observerTtl(),
+                        System::nanoTime,
+                        new SimpleMeterRegistry()),
+                new PostgresReplicaReports(transactions, tables.jdbc(), encryption.firstKey()),
+                new ReencryptionReconciler(transactions, tables.jdbc(), encryption));
+    }
+
+    record Replica(ClusterStateStore store, ReplicaReports reports, ReencryptionReconciler reconciler) {
+
+        void report(String id) {
+            reports.publish(id, new ReplicaReports.Report("test", List.of()));
+        }
+
+        void reencryptAll() {
+            boolean more = true;
+            while (more) {
+                more = reconciler.reencrypt();
+            }
+        }
+
+        boolean isPending() {
+            return !reconciler.keys().isEmpty();
+        }
     }
 
     public Leases leases() {

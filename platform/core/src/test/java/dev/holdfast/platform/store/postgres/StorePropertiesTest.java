@@ -3,6 +3,7 @@ package dev.holdfast.platform.store.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -12,9 +13,9 @@ class StorePropertiesTest {
 
     @Test
     void bindsPropertyNamesAndDefaults() {
-        assertThat(bind(Map.of())).isEqualTo(new StoreProperties(Duration.ofSeconds(5)));
+        assertThat(bind(Map.of())).isEqualTo(new StoreProperties(Duration.ofSeconds(5), List.of()));
         assertThat(bind(Map.of("holdfast.store.observer-ttl", "2s")))
-                .isEqualTo(new StoreProperties(Duration.ofSeconds(2)));
+                .isEqualTo(new StoreProperties(Duration.ofSeconds(2), List.of()));
     }
 
     private static StoreProperties bind(Map<String, String> settings) {

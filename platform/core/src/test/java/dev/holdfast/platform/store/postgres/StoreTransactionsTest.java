@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -25,8 +24,7 @@ class StoreTransactionsTest {
         @Override
         public void execute(String sql) {}
     };
-    private final StoreTransactions transactions =
-            new StoreTransactions(manager, jdbc, POOL_SIZE, () -> {}, Optional::empty);
+    private final StoreTransactions transactions = new StoreTransactions(manager, jdbc, POOL_SIZE, () -> {}, () -> {});
 
     @Test
     void changesThatWaitForTheRevisionLockLeaveHalfOfThePoolFree() throws InterruptedException {
