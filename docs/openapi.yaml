@@ -6701,7 +6701,7 @@ paths:
       tags:
       - "Snapshots"
       summary: "Export the control plane's state"
-      description: "Returns all declarations and resources at one revision as gzip-compressed JSON. The file contains secrets, so this requires the scope `admin`."
+      description: "Returns all declarations and resources at one revision as gzip-compressed JSON. The file contains secrets, so this requires the scope `admin`. It is encrypted with the first key of `holdfast.store.encryption-keys`, if that is set."
       operationId: "exportControlPlane"
       responses:
         "200":
@@ -7379,7 +7379,7 @@ components:
           type: "object"
           additionalProperties:
             type: "string"
-          description: "Environment variables, which override those of the release. Defaults to none."
+          description: "Environment variables, which override those of the release. Values are shown as `***`. Defaults to none."
         scaling:
           $ref: "#/components/schemas/Scaling"
           description: "Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default."
@@ -7678,7 +7678,7 @@ components:
         values:
           type: "object"
           additionalProperties: {}
-          description: "Overrides of the chart's values. Defaults to none."
+          description: "Overrides of the chart's values. They are shown as `***`. Defaults to none."
       required:
       - "archive"
     ClusterDeclaration:
@@ -9783,7 +9783,7 @@ components:
           type: "object"
           additionalProperties:
             type: "string"
-          description: "Request headers, which may include `Host`. Defaults to none."
+          description: "Request headers, which may include `Host`. Other values are shown as `***`. Defaults to none."
         expectedHeaders:
           type: "object"
           additionalProperties:
@@ -12017,7 +12017,7 @@ components:
           type: "object"
           additionalProperties:
             type: "string"
-          description: "Environment variables. `PORT` is set automatically. Defaults to none."
+          description: "Environment variables. `PORT` is set automatically. Values are shown as `***`. Defaults to none."
         container:
           $ref: "#/components/schemas/Container"
           description: "Container to run in Kubernetes."

@@ -73,7 +73,7 @@ ApplicationSettings:
 
 ApplicationSettingsRegionSettings:
   nodes: Number of instances, or the initial number with `scaling`.
-  environment: Environment variables, which override those of the release. Defaults to none.
+  environment: Environment variables, which override those of the release. Values are shown as `***`. Defaults to none.
   scaling: Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default.
   resources: Resources per instance, which override those of the release.
 
@@ -173,7 +173,7 @@ CertificateCheck:
 
 Chart:
   archive: Packaged chart (`.tgz`).
-  values: Overrides of the chart's values. Defaults to none.
+  values: Overrides of the chart's values. They are shown as `***`. Defaults to none.
 
 ClusterDeclaration:
   id: Cluster ID. Optional; must match the path.
@@ -765,7 +765,7 @@ HostView:
 
 HttpCheck:
   method: Request method. Defaults to `GET`.
-  headers: Request headers, which may include `Host`. Defaults to none.
+  headers: Request headers, which may include `Host`. Other values are shown as `***`. Defaults to none.
   expectedHeaders: Required response headers and their values. Defaults to none.
   expectedText: Text required in the first 64 KiB of the body. Defaults to none.
   expectedPattern: RE2 expression that must match in the first 64 KiB of the body. Defaults to none.
@@ -1266,7 +1266,7 @@ Release:
   command: >-
     Program and arguments. On hosts, `{artifact}`, `{port}`, `{node}` and `{region}` are substituted. Optional for
     containers.
-  environment: Environment variables. `PORT` is set automatically. Defaults to none.
+  environment: Environment variables. `PORT` is set automatically. Values are shown as `***`. Defaults to none.
   container: Container to run in Kubernetes.
   chart: Helm chart with one Deployment to run in Kubernetes.
 

@@ -22,4 +22,10 @@ public record ExplainSettings(@DefaultValue("") String secret) {
                     + " characters long (got " + secret.length() + ")");
         }
     }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "ExplainSettings[enabled=" + !secret.isEmpty() + "]";
+    }
 }

@@ -61,7 +61,7 @@ public record NotificationSettings(
      */
     public record Webhook(
             @NotNull URI url,
-            Optional<@Size(min = 8) String> secret,
+            Optional<String> secret,
 
             @DefaultValue({
                 "NODE_BECAME_HEALTHY",
@@ -82,11 +82,18 @@ public record NotificationSettings(
 
             @DefaultValue Set<RegionId> regions) {
 
+        private static final int MIN_SECRET_LENGTH = 8;
+
         public Webhook {
             if (url == null || url.getHost() == null || !Set.of("http", "https").contains(url.getScheme())) {
                 throw new IllegalArgumentException(
                         "holdfast.notifications.webhooks[].url must be an http or https URL with a host, "
                                 + "such as https://alerts.example.com/hook");
+            }
+            // A failed constraint would print the secret.
+            if (secret.filter(key -> key.length() < MIN_SECRET_LENGTH).isPresent()) {
+                throw new IllegalArgumentException("holdfast.notifications.webhooks[].secret must have at least "
+                        + MIN_SECRET_LENGTH + " characters");
             }
             events = Set.copyOf(events);
             regions = Set.copyOf(regions);

@@ -97,6 +97,7 @@ class NotificationSettingsTest {
     void acceptsDeclaredEventTypesAndRejectsMalformedNames() {
         runner.withPropertyValues(FIRST + "url=http://a.example", FIRST + "events=NOTE_EXPIRED")
                 .run(context -> assertThat(context).hasNotFailed());
+        assertRejected("secret must have at least 8", FIRST + "url=http://a.example", FIRST + "secret=short");
         assertRejected("must be an event type", FIRST + "url=http://a.example", FIRST + "events=note expired");
     }
 

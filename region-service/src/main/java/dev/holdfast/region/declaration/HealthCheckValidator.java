@@ -11,6 +11,7 @@ import dev.holdfast.model.check.PostgresCheck;
 import dev.holdfast.model.check.TcpCheck;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -35,16 +36,21 @@ public final class HealthCheckValidator {
     private HealthCheckValidator() {}
 
     /**
-     * Returns the declared check with a masked secret replaced by the stored one. No server comparison is needed,
+     * Returns the declared check with masked secrets replaced by the stored ones. No server comparison is needed,
      * because the secret is sent only to the nodes of the cluster.
      */
     public static HealthCheck resolveSecret(HealthCheck declared, Optional<HealthCheck> stored, Violations violations) {
+        Map<String, String> storedHeaders =
+                stored.flatMap(HealthCheck::http).map(HttpCheck::headers).orElse(Map.of());
+        HealthCheck resolved = declared.withHttp(declared.http()
+                .map(http -> http.withHeaders(
+                        HookSecretResolver.resolve("check.http.headers", http.headers(), storedHeaders, violations))));
         if (!HookSecretResolver.isMasked(declared.authorization())) {
-            return declared;
+            return resolved;
         }
         Optional<String> secret = stored.flatMap(HealthCheck::authorization);
         violations.addIf(secret.isEmpty(), "check.authorization", HookSecretResolver.NO_STORED_SECRET);
-        return declared.withAuthorization(secret);
+        return resolved.withAuthorization(secret);
     }
 
     static void check(HealthCheck check, ExistingResources existing, Violations violations) {
@@ -120,9 +126,7 @@ public final class HealthCheckValidator {
         for (String name : http.headers().keySet()) {
             String lower = name.toLowerCase(Locale.ROOT);
             if (lower.equals("authorization")) {
-                violations.add(
-                        "check.http.headers." + name,
-                        "would be visible to every API reader; use check.authorization instead");
+                violations.add("check.http.headers." + name, "has its own field; use check.authorization instead");
             } else if (RESERVED_HEADERS.contains(lower)) {
                 violations.add("check.http.headers." + name, "is set by the observers; remove it");
             }

@@ -2,12 +2,14 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.hook.SecretValues;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.topology.ClusterSettings;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -58,6 +60,15 @@ public final class HookSecretResolver {
             hooks.add(hook == null ? null : resolve(path, hook, before, violations));
         }
         return hooks;
+    }
+
+    /** Resolves the masked values of a map, each from the stored value with the same key. */
+    public static <V> Map<String, V> resolve(
+            String field, Map<String, V> declared, Map<String, V> stored, Violations violations) {
+        return SecretValues.resolve(
+                declared,
+                stored,
+                name -> violations.add(field + "[" + TextValidator.quoteKey(name) + "]", NO_STORED_SECRET));
     }
 
     /** Resolves the secrets of a webhook cluster, whose webhooks share one secret. */

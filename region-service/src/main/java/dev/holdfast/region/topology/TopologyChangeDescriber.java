@@ -105,7 +105,7 @@ final class TopologyChangeDescriber {
                 plan.before().map(TopologyChangeDescriber::secrets).orElse(Map.of());
         secrets(plan.settings()).forEach((path, secret) -> {
             if (before.containsKey(path) && !secret.equals(before.get(path))) {
-                changes.put(path, Map.of("to", RestartHook.MASKED));
+                changes.putIfAbsent(path, Map.of("to", RestartHook.MASKED));
             }
         });
         return changes;
@@ -115,6 +115,10 @@ final class TopologyChangeDescriber {
     private static Map<String, String> secrets(ClusterSettings settings) {
         Map<String, String> secrets = new LinkedHashMap<>();
         settings.check().authorization().ifPresent(secret -> secrets.put("check.authorization", secret));
+        settings.check()
+                .http()
+                .ifPresent(http ->
+                        http.headers().forEach((name, value) -> secrets.put("check.http.headers." + name, value)));
         settings.restart()
                 .flatMap(RestartHook::authorization)
                 .ifPresent(secret -> secrets.put("restart.authorization", secret));

@@ -52,4 +52,10 @@ public record InstanceSpec(
         command = requireNonNullElse(command, List.of());
         environment = requireNonNullElse(environment, Map.of());
     }
+
+    /** Omits the values of the environment. */
+    @Override
+    public String toString() {
+        return "InstanceSpec[artifact=" + artifact + ", environment=" + environment.keySet() + ", port=" + port + "]";
+    }
 }

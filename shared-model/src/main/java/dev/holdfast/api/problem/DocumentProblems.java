@@ -26,6 +26,9 @@ public final class DocumentProblems {
     /** Matches exception names in parser messages, which are of no use to the author of a document. */
     private static final Pattern EXCEPTION_NAME = Pattern.compile("\\(?([a-z]\\w*\\.)+[A-Z]\\w*Exception\\)?:?\\s*");
 
+    /** Matches where the JSON and YAML parsers quote an unquoted value, which may be a secret. */
+    private static final Pattern QUOTED_VALUE = Pattern.compile("(Unrecognized token) '[^']*'|(undefined alias) .*");
+
     /** Matches names that need no quotes in a path. Other names could be invisible or have an ambiguous end. */
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}\\p{N}_$/:@-]+");
 
@@ -106,7 +109,9 @@ public final class DocumentProblems {
                 : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
         String firstLine =
                 String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
-        String reason = EXCEPTION_NAME.matcher(firstLine).replaceAll("");
+        String reason = QUOTED_VALUE
+                .matcher(EXCEPTION_NAME.matcher(firstLine).replaceAll(""))
+                .replaceAll("$1$2");
         return "is not valid JSON or YAML for the declared content type" + location + ": " + truncate(reason);
     }
 

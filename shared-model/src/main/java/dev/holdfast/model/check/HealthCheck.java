@@ -202,7 +202,8 @@ public record HealthCheck(
 
     /** Returns a copy with secrets masked. */
     public HealthCheck withMaskedSecret() {
-        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
+        return withAuthorization(authorization.map(secret -> RestartHook.MASKED))
+                .withHttp(http.map(HttpCheck::withMaskedHeaders));
     }
 
     /** Returns the check with the overrides of the region applied. */

@@ -4,9 +4,11 @@ import static dev.holdfast.model.traffic.HashKey.TOKEN;
 import static dev.holdfast.model.traffic.HashKey.TOKEN_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.hook.RestartHook;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,7 +17,7 @@ import java.util.Optional;
  * inspected.
  *
  * @param method default {@code GET}
- * @param headers request headers, which may include {@code Host}
+ * @param headers request headers, which may include {@code Host}; all other values are secrets
  * @param expectedHeaders headers that the response must have, with these values
  * @param expectedText text that the body must contain
  * @param expectedPattern an RE2 regular expression that must match somewhere in the body
@@ -65,5 +67,22 @@ public record HttpCheck(
     /** Returns whether the check has any assertion on the response body. */
     public boolean readsBody() {
         return expectedText.isPresent() || expectedPattern.isPresent() || !expectedJson.isEmpty();
+    }
+
+    public HttpCheck withHeaders(Map<String, String> newHeaders) {
+        return new HttpCheck(method, newHeaders, expectedHeaders, expectedText, expectedPattern, expectedJson);
+    }
+
+    /** Returns a copy in which the values of all request headers except {@code Host} are masked. */
+    HttpCheck withMaskedHeaders() {
+        Map<String, String> masked = new LinkedHashMap<>(headers);
+        masked.replaceAll((name, value) -> name.equalsIgnoreCase("Host") ? value : RestartHook.MASKED);
+        return withHeaders(masked);
+    }
+
+    /** Omits the values of the headers. */
+    @Override
+    public String toString() {
+        return "HttpCheck[method=" + method + ", headers=" + headers.keySet() + "]";
     }
 }

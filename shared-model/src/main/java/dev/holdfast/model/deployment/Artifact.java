@@ -1,5 +1,6 @@
 package dev.holdfast.model.deployment;
 
+import dev.holdfast.model.hook.RestartHook;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.net.URI;
@@ -7,7 +8,8 @@ import java.net.URI;
 /**
  * The file of a release.
  *
- * @param url the {@code http} or {@code https} URL from which hosts download the file
+ * @param url the {@code http} or {@code https} URL from which hosts download the file; its user information and
+ *     query are secrets
  * @param sha256 the digest in hexadecimal; a file with a different digest is never started
  */
 public record Artifact(
@@ -26,5 +28,19 @@ public record Artifact(
     private static boolean isHttp(URI url) {
         return url.getHost() != null
                 && ("http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme()));
+    }
+
+    /** Returns a copy in which the user information and the query of the URL are masked. */
+    public Artifact withMaskedSecrets() {
+        String masked = url.getScheme() + "://" + (url.getRawUserInfo() == null ? "" : RestartHook.MASKED + "@")
+                + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + url.getRawPath()
+                + (url.getRawQuery() == null ? "" : "?" + RestartHook.MASKED);
+        return new Artifact(URI.create(masked), sha256);
+    }
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+        return "Artifact[url=" + (url == null ? null : withMaskedSecrets().url) + ", sha256=" + sha256 + "]";
     }
 }

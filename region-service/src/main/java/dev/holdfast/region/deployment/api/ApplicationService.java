@@ -25,6 +25,7 @@ import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.ResponseEntity;
@@ -50,7 +51,7 @@ final class ApplicationService {
     static ApplicationView toView(StateView view, Application application) {
         return new ApplicationView(
                 application.cluster(),
-                application.settings(),
+                application.settings().withMaskedSecrets(),
                 application.paused(),
                 Workloads.latestDeployment(view, application.cluster()).map(Deployment::id),
                 Workloads.instancesOf(view, application.cluster()),
@@ -75,10 +76,12 @@ final class ApplicationService {
                 cluster.settings(),
                 change.regions().stream().map(Region::id).toList(),
                 violations);
+        ApplicationSettings resolved =
+                ApplicationSecrets.resolve(declared, existing.map(Application::settings), violations);
         violations.throwIfAny();
         Application desired = new Application(
                 id,
-                declared,
+                resolved,
                 existing.flatMap(Application::paused),
                 existing.map(Application::version).orElse(Revision.NONE));
         Application stored =
@@ -132,7 +135,11 @@ final class ApplicationService {
     }
 
     private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {
-        Map<String, Object> changes = documents.diff(before.map(Application::settings), after.settings());
+        Optional<ApplicationSettings> previous = before.map(Application::settings);
+        Map<String, Object> changes = new LinkedHashMap<>(documents.diff(
+                previous.map(ApplicationSettings::withMaskedSecrets),
+                after.settings().withMaskedSecrets()));
+        changes.putAll(ApplicationSecrets.describeChanges(previous, after.settings()));
         String message = before.isEmpty()
                 ? "Application " + after.cluster() + " was created"
                 : "Application " + after.cluster() + " was updated: " + DocumentDiff.describe(changes);

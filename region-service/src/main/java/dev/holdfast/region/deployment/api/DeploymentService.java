@@ -85,7 +85,7 @@ final class DeploymentService {
         ApplicationValidator.check("rollout", plan, application.settings(), violations);
         requireInstances(application, violations);
         requireRegionsOn(change, application, violations);
-        Optional<Release> release = resolveRelease(change, request, violations);
+        Optional<Release> release = resolveRelease(change, request, newest, violations);
         release.ifPresent(requested ->
                 ApplicationValidator.check(requested, application.settings(), kubernetes.regions(), violations));
         release.filter(requested -> !requested.runsOnKubernetes())
@@ -110,7 +110,10 @@ final class DeploymentService {
         change.record(JournalEntry.of(EventType.DEPLOYMENT_STARTED, started.startedBy(), message)
                 .about(started.application())
                 .with(Map.of(
-                        "release", documents.toFieldMap(started.release()), "rollout", documents.toFieldMap(plan))));
+                        "release",
+                        documents.toFieldMap(started.release().withMaskedSecrets()),
+                        "rollout",
+                        documents.toFieldMap(plan))));
         return acceptedResponse(change.put(RegionResources.DEPLOYMENT, started));
     }
 
@@ -184,7 +187,8 @@ final class DeploymentService {
         }
     }
 
-    private static Optional<Release> resolveRelease(StateView view, DeploymentRequest request, Violations violations) {
+    private static Optional<Release> resolveRelease(
+            StateView view, DeploymentRequest request, Optional<Deployment> newest, Violations violations) {
         if (request.release().isPresent() == request.redeploy().isPresent()) {
             violations.add(
                     "release",
@@ -193,7 +197,8 @@ final class DeploymentService {
             return Optional.empty();
         }
         if (request.release().isPresent()) {
-            return request.release();
+            return Optional.of(
+                    ApplicationSecrets.resolve(request.release().get(), newest.map(Deployment::release), violations));
         }
         Deployment earlier = require(view, request.redeploy().get());
         if (!earlier.application().equals(request.application())) {

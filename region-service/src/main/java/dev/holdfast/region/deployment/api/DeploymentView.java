@@ -36,7 +36,7 @@ public record DeploymentView(
         return new DeploymentView(
                 deployment.id(),
                 deployment.application(),
-                deployment.release(),
+                deployment.release().withMaskedSecrets(),
                 deployment.plan(),
                 deployment.state(),
                 deployment.regions(),

@@ -99,7 +99,7 @@ final class HelmChartRenderer {
     }
 
     private RenderResult tryRender(RenderKey key) {
-        String url = key.chart().archive().url().toString();
+        String url = key.chart().archive().withMaskedSecrets().url().toString();
         try {
             return new RenderResult(render(key, download(key.chart())), "", nanoClock.getAsLong());
         } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package dev.holdfast.region.deployment.model;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.deployment.VariableName;
+import dev.holdfast.model.hook.SecretValues;
 import dev.holdfast.model.id.RegionId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -12,9 +13,11 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -54,6 +57,13 @@ public record ApplicationSettings(
 
         RegionSettings withNodes(int count) {
             return new RegionSettings(count, environment, scaling, resources);
+        }
+
+        /** Omits the values of the environment. */
+        @Override
+        public String toString() {
+            return "RegionSettings[nodes=" + nodes + ", environment=" + environment.keySet() + ", scaling=" + scaling
+                    + ", resources=" + resources + "]";
         }
     }
 
@@ -107,5 +117,22 @@ public record ApplicationSettings(
                         regional.scaling().map(scaling -> scaling.withMin(count)),
                         regional.resources()));
         return new ApplicationSettings(scaled, rollout, stopTimeout);
+    }
+
+    /** Returns a copy in which {@code replacement} has replaced the environment of each region. */
+    public ApplicationSettings withEnvironments(
+            BiFunction<RegionId, Map<String, String>, Map<String, String>> replacement) {
+        Map<RegionId, RegionSettings> replaced = new LinkedHashMap<>(regions);
+        replaced.replaceAll((region, regional) -> new RegionSettings(
+                regional.nodes(),
+                replacement.apply(region, regional.environment()),
+                regional.scaling(),
+                regional.resources()));
+        return new ApplicationSettings(replaced, rollout, stopTimeout);
+    }
+
+    /** Returns a copy in which the values of the environment are masked. */
+    public ApplicationSettings withMaskedSecrets() {
+        return withEnvironments((_, environment) -> SecretValues.mask(environment));
     }
 }

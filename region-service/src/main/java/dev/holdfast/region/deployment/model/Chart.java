@@ -3,9 +3,11 @@ package dev.holdfast.region.deployment.model;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.deployment.Artifact;
+import dev.holdfast.model.hook.SecretValues;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -21,5 +23,15 @@ public record Chart(
 
     public Chart {
         values = requireNonNullElse(values, Map.of());
+    }
+
+    Chart withMaskedSecrets() {
+        return new Chart(archive.withMaskedSecrets(), new LinkedHashMap<>(SecretValues.mask(values)));
+    }
+
+    /** Omits the values. */
+    @Override
+    public String toString() {
+        return "Chart[archive=" + archive + ", values=" + values.keySet() + "]";
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.deployment.VariableName;
+import dev.holdfast.model.hook.SecretValues;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -43,5 +44,22 @@ public record Release(
     /** Returns whether the release runs on Kubernetes rather than on hosts. */
     public boolean runsOnKubernetes() {
         return container.isPresent() || chart.isPresent();
+    }
+
+    /** Returns a copy in which the environment, the chart's values and the credentials in URLs are masked. */
+    public Release withMaskedSecrets() {
+        return new Release(
+                version,
+                artifact.map(Artifact::withMaskedSecrets),
+                command,
+                SecretValues.mask(environment),
+                container,
+                chart.map(Chart::withMaskedSecrets));
+    }
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+        return "Release[version=" + version + "]";
     }
 }

@@ -15,6 +15,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -25,6 +26,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +105,33 @@ class WorkloadApiTest extends ApiTest {
         expectSuccess(delete("/api/v1/hosts/box"));
         expectProblem(call(HttpMethod.GET, "/api/v1/hosts/box"), 404, "host-not-found", null);
         expectSuccess(delete("/api/v1/regions/eu"));
+    }
+
+    @Test
+    void masksTheEnvironmentAndKeepsMaskedValues() {
+        String path = "/api/v1/applications/shop";
+        String declaration = """
+                {"regions": {"eu": {"nodes": %d, "environment": {"TOKEN": "%s"}}}}""";
+        expectProblem(
+                put(path, declaration.formatted(1, "***")), 422, "validation-failed", "regions[eu].environment[TOKEN]");
+        expectSuccess(put(path, declaration.formatted(1, "hunter1")));
+        expectSuccess(put(path, declaration.formatted(1, "hunter2")));
+        expectSuccess(put(path, declaration.formatted(2, "***")));
+
+        assertThat(get(path))
+                .bodyJson()
+                .extractingPath("$.declaration.regions.eu.environment.TOKEN")
+                .isEqualTo("***");
+        assertThat(get("/api/v1/journal"))
+                .bodyText()
+                .contains("regions.eu.environment.TOKEN set to ***")
+                .doesNotContain("hunter");
+        Application stored = store.read(view -> ApplicationService.require(view, new ClusterId("shop")));
+        assertThat(stored.settings().toString()).doesNotContain("hunter");
+        assertThat(stored.settings().regions().values())
+                .singleElement()
+                .extracting(ApplicationSettings.RegionSettings::environment)
+                .isEqualTo(Map.of("TOKEN", "hunter2"));
     }
 
     @Test

@@ -1,0 +1,89 @@
+package dev.holdfast.region.deployment.api;
+
+import dev.holdfast.model.deployment.Artifact;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.declaration.HookSecretResolver;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.Chart;
+import dev.holdfast.region.deployment.model.Release;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Replaces the masked secrets of applications and releases with the stored ones, so that clients can resend them. */
+final class ApplicationSecrets {
+
+    private ApplicationSecrets() {}
+
+    /** Resolves each masked variable from the same region of {@code stored}. */
+    static ApplicationSettings resolve(
+            ApplicationSettings declared, Optional<ApplicationSettings> stored, Violations violations) {
+        return declared.withEnvironments((region, environment) -> HookSecretResolver.resolve(
+                "regions[" + region + "].environment", environment, environmentOf(stored, region), violations));
+    }
+
+    /** Resolves masked secrets from {@code latest}, the release of the application's latest deployment. */
+    static Release resolve(Release declared, Optional<Release> latest, Violations violations) {
+        Optional<Chart> latestChart = latest.flatMap(Release::chart);
+        return new Release(
+                declared.version(),
+                declared.artifact()
+                        .map(artifact ->
+                                resolve("release.artifact", artifact, latest.flatMap(Release::artifact), violations)),
+                declared.command(),
+                HookSecretResolver.resolve(
+                        "release.environment",
+                        declared.environment(),
+                        latest.map(Release::environment).orElse(Map.of()),
+                        violations),
+                declared.container(),
+                declared.chart()
+                        .map(chart -> new Chart(
+                                resolve(
+                                        "release.chart.archive",
+                                        chart.archive(),
+                                        latestChart.map(Chart::archive),
+                                        violations),
+                                HookSecretResolver.resolve(
+                                        "release.chart.values",
+                                        chart.values(),
+                                        latestChart.map(Chart::values).orElse(Map.of()),
+                                        violations))));
+    }
+
+    /** Returns a journal entry for each variable whose value changed, which a diff of masked settings cannot show. */
+    static Map<String, Object> describeChanges(Optional<ApplicationSettings> before, ApplicationSettings after) {
+        Map<String, Object> changes = new TreeMap<>();
+        after.regions()
+                .forEach((region, regional) -> regional.environment().forEach((name, value) -> {
+                    if (!environmentOf(before, region).getOrDefault(name, value).equals(value)) {
+                        changes.put("regions." + region + ".environment." + name, Map.of("to", RestartHook.MASKED));
+                    }
+                }));
+        return changes;
+    }
+
+    private static Artifact resolve(String field, Artifact declared, Optional<Artifact> latest, Violations violations) {
+        URI url = declared.url();
+        if (!RestartHook.MASKED.equals(url.getRawUserInfo()) && !RestartHook.MASKED.equals(url.getRawQuery())) {
+            return declared;
+        }
+        Optional<Artifact> same =
+                latest.filter(artifact -> artifact.withMaskedSecrets().url().equals(url));
+        if (same.isEmpty()) {
+            violations.add(
+                    field + ".url",
+                    "the masked value cannot be reused because the latest deployment has another URL; send the full URL");
+        }
+        return new Artifact(same.orElse(declared).url(), declared.sha256());
+    }
+
+    private static Map<String, String> environmentOf(Optional<ApplicationSettings> settings, RegionId region) {
+        return settings.map(present -> present.regions().get(region))
+                .map(ApplicationSettings.RegionSettings::environment)
+                .orElse(Map.of());
+    }
+}
