@@ -35,6 +35,7 @@ x-holdfast: &holdfast
     HOLDFAST_ACCESS_SERVICETOKENFILE: /etc/holdfast/secrets/service-token
     HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
     HOLDFAST_STORE_PASSWORD: $${store-password}
+    HOLDFAST_STORE_ENCRYPTIONKEYS: $${store-encryption-keys}
   volumes:
     - &settings ./deploy/compose/application.yaml:/opt/holdfast/config/application.yaml:ro,z
     - &secrets secrets:/etc/holdfast/secrets:ro
@@ -122,6 +123,7 @@ services:
     environment:
       HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
       HOLDFAST_STORE_PASSWORD: $${store-password}
+      HOLDFAST_STORE_ENCRYPTIONKEYS: $${store-encryption-keys}
       # Adds the profile's Alertmanager as a receiver. The option --profile does not set this variable.
       SPRING_PROFILES_ACTIVE: ${COMPOSE_PROFILES:+monitoring}
     build:

@@ -7,6 +7,8 @@ spring:
     url: jdbc:postgresql://store:5432/holdfast
     password: ${store-password}
 holdfast:
+  store:
+    encryption-keys: ${store-encryption-keys}
   access:
     service-token: ${service-token}
     tokens:

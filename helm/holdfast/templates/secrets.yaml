@@ -59,7 +59,7 @@ data:
 {{- end }}
 
 {{- if not .Values.auth.existingSecret }}
-  {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" }}
+  {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" "store-encryption-keys" }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "auth" "keys" $keys) }}
 {{- end }}
 {{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}

@@ -107,6 +107,12 @@ container:
       value: jdbc:postgresql://{{ include "holdfast.fullname" .root }}-store:5432/holdfast
     {{- include "holdfast.secretEnv" (list "HOLDFAST_STORE_PASSWORD" $auth "store-password") | nindent 4 }}
     {{- end }}
+    {{- if ne .component "gateway" }}
+    {{- /* An existing Secret may predate this key. A service that lacks a required key cannot use the store. */}}
+    - name: HOLDFAST_STORE_ENCRYPTIONKEYS
+      valueFrom:
+        secretKeyRef: {name: {{ quote $auth }}, key: store-encryption-keys, optional: {{ not (empty $values.auth.existingSecret) }}}
+    {{- end }}
     {{- with $values.kubernetes.configMapImport }}
     - {name: SPRING_CONFIG_IMPORT, value: "kubernetes:"}
     - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAME, value: {{ quote . }}}

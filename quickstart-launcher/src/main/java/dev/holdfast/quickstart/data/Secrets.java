@@ -25,6 +25,8 @@ public final class Secrets {
     public static final String POSTGRES_SUPERUSER = "postgres-superuser";
     public static final String POSTGRES_HOLDFAST = "postgres-holdfast";
 
+    public static final String STORE_ENCRYPTION_KEY = "store-encryption-key";
+
     /** The password of the agents' superuser in the sample database, which the ledger uses too. */
     public static final String DATABASE = "database";
 

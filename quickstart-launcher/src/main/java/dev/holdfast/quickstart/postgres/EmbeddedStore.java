@@ -115,7 +115,9 @@ public final class EmbeddedStore {
                 "HOLDFAST_STORE_USERNAME",
                 ROLE,
                 "HOLDFAST_STORE_PASSWORD",
-                secrets.get(Secrets.POSTGRES_HOLDFAST));
+                secrets.get(Secrets.POSTGRES_HOLDFAST),
+                "HOLDFAST_STORE_ENCRYPTIONKEYS",
+                secrets.get(Secrets.STORE_ENCRYPTION_KEY));
     }
 
     public Path dataDirectory() {

@@ -330,6 +330,19 @@ class HelmValuesIT {
         return SHELL.run("printf %s " + token + " | sha256sum | cut -c 1-64");
     }
 
+    @Test
+    void generatesTheEncryptionKeyAndRequiresItUnlessTheSecretIsTheOperators(@TempDir Path directory) throws Exception {
+        SHELL.run("deploy/generate-secrets " + directory);
+        assertThat(directory.resolve("store-encryption-keys")).content().matches("[0-9a-f]{64}");
+
+        String generated = SHELL.run(TEMPLATE);
+        assertThat(secretValue(generated, "store-encryption-keys")).matches("[A-Za-z0-9]{40}");
+        assertThat(generated.split("key: store-encryption-keys\\s+name: holdfast-auth\\s+optional: false", -1))
+                .hasSize(4);
+        assertThat(SHELL.run(TEMPLATE + "--set auth.existingSecret=mine"))
+                .containsPattern("key: store-encryption-keys\\s+name: mine\\s+optional: true");
+    }
+
     private static String secretValue(String manifest, String key) {
         Matcher value = Pattern.compile(" " + key + ": \"(.+)\"").matcher(manifest);
         assertThat(value.find()).as(key).isTrue();
