@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.control.access;
 
-import dev.holdfast.api.access.OidcSettings;
+import dev.holdfast.authentication.OidcSettings;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenDirectory;
-import dev.holdfast.api.access.TokenIntrospector;
+import dev.holdfast.authentication.TokenIntrospector;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.control.problem.ProblemWriter;

@@ -1,5 +1,6 @@
-package dev.holdfast.api.access;
+package dev.holdfast.authentication;
 
+import dev.holdfast.api.access.TokenHolder;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;

@@ -1,5 +1,7 @@
-package dev.holdfast.api.access;
+package dev.holdfast.authentication;
 
+import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.api.access.TokenHolder;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import java.util.List;

@@ -1,5 +1,8 @@
-package dev.holdfast.api.access;
+package dev.holdfast.authentication;
 
+import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.access.Scope;
+import dev.holdfast.api.access.TokenDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;

@@ -1,5 +1,6 @@
-package dev.holdfast.api.access;
+package dev.holdfast.authentication;
 
+import dev.holdfast.api.access.Scope;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
