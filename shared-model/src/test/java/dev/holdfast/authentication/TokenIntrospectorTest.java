@@ -1,14 +1,14 @@
 package dev.holdfast.authentication;
 
-import dev.holdfast.api.access.AccessSettings;
-import dev.holdfast.api.access.Scope;
-import dev.holdfast.api.access.TokenDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
+import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.access.Scope;
+import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.testing.TestIssuer;

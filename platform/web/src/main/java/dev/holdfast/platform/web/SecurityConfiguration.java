@@ -1,12 +1,12 @@
 package dev.holdfast.platform.web;
 
-import dev.holdfast.authentication.OidcSettings;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenDirectory;
-import dev.holdfast.authentication.TokenIntrospector;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.authentication.OidcSettings;
+import dev.holdfast.authentication.TokenIntrospector;
 import dev.holdfast.client.CredentialsConfiguration;
 import dev.holdfast.tls.InternalTlsSettings;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
