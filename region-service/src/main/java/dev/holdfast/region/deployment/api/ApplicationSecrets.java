@@ -9,9 +9,11 @@ import dev.holdfast.region.deployment.model.ApplicationSettings;
 import dev.holdfast.region.deployment.model.Chart;
 import dev.holdfast.region.deployment.model.Release;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Replaces the masked secrets of applications and releases with the stored ones, so that clients can resend them. */
 final class ApplicationSecrets {
@@ -25,8 +27,25 @@ final class ApplicationSecrets {
                 "regions[" + region + "].environment", environment, environmentOf(stored, region), violations));
     }
 
-    /** Resolves masked secrets from {@code latest}, the release of the application's latest deployment. */
-    static Release resolve(Release declared, Optional<Release> latest, Violations violations) {
+    /**
+     * Resolves masked secrets from the latest release with the same version, or else from the latest release. Resending
+     * an earlier release therefore does not combine its version with the values of a later one.
+     *
+     * @param recent the releases of the application's recent deployments, newest first
+     */
+    static Release resolve(Release declared, List<Release> recent, Violations violations) {
+        Optional<Release> latest = recent.stream()
+                .filter(release -> release.version().equals(declared.version()))
+                .findFirst()
+                .or(() -> recent.stream().findFirst());
+        declared.chart()
+                .ifPresent(chart -> chart.values().forEach((name, value) -> {
+                    if (!RestartHook.MASKED.equals(value) && containsMask(value)) {
+                        violations.add(
+                                "release.chart.values[" + name + "]",
+                                "*** can replace only a whole top-level value; send this one in full");
+                    }
+                }));
         Optional<Chart> latestChart = latest.flatMap(Release::chart);
         return new Release(
                 declared.version(),
@@ -69,6 +88,10 @@ final class ApplicationSecrets {
     private static Artifact resolve(String field, Artifact declared, Optional<Artifact> latest, Violations violations) {
         URI url = declared.url();
         if (!RestartHook.MASKED.equals(url.getRawUserInfo()) && !RestartHook.MASKED.equals(url.getRawQuery())) {
+            if (url.toString().contains(RestartHook.MASKED)) {
+                violations.add(
+                        field + ".url", "*** can replace only the whole query or user information; send the full URL");
+            }
             return declared;
         }
         Optional<Artifact> same =
@@ -79,6 +102,14 @@ final class ApplicationSecrets {
                     "the masked value cannot be reused because the latest deployment has another URL; send the full URL");
         }
         return new Artifact(same.orElse(declared).url(), declared.sha256());
+    }
+
+    private static boolean containsMask(@Nullable Object value) {
+        return switch (value) {
+            case Map<?, ?> map -> map.values().stream().anyMatch(ApplicationSecrets::containsMask);
+            case List<?> list -> list.stream().anyMatch(ApplicationSecrets::containsMask);
+            case null, default -> RestartHook.MASKED.equals(value);
+        };
     }
 
     private static Map<String, String> environmentOf(Optional<ApplicationSettings> settings, RegionId region) {

@@ -47,6 +47,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class DeploymentService {
 
+    /** How far back a masked release can refer. */
+    private static final int RECENT_DEPLOYMENTS = 100;
+
     private final DocumentProcessor documents;
     private final KubernetesDeployer kubernetes;
 
@@ -85,7 +88,7 @@ final class DeploymentService {
         ApplicationValidator.check("rollout", plan, application.settings(), violations);
         requireInstances(application, violations);
         requireRegionsOn(change, application, violations);
-        Optional<Release> release = resolveRelease(change, request, newest, violations);
+        Optional<Release> release = resolveRelease(change, request, violations);
         release.ifPresent(requested ->
                 ApplicationValidator.check(requested, application.settings(), kubernetes.regions(), violations));
         release.filter(requested -> !requested.runsOnKubernetes())
@@ -187,8 +190,7 @@ final class DeploymentService {
         }
     }
 
-    private static Optional<Release> resolveRelease(
-            StateView view, DeploymentRequest request, Optional<Deployment> newest, Violations violations) {
+    private static Optional<Release> resolveRelease(StateView view, DeploymentRequest request, Violations violations) {
         if (request.release().isPresent() == request.redeploy().isPresent()) {
             violations.add(
                     "release",
@@ -197,8 +199,11 @@ final class DeploymentService {
             return Optional.empty();
         }
         if (request.release().isPresent()) {
-            return Optional.of(
-                    ApplicationSecrets.resolve(request.release().get(), newest.map(Deployment::release), violations));
+            List<Release> recent =
+                    Workloads.deployments(view, request.application(), Long.MAX_VALUE, RECENT_DEPLOYMENTS).stream()
+                            .map(Deployment::release)
+                            .toList();
+            return Optional.of(ApplicationSecrets.resolve(request.release().get(), recent, violations));
         }
         Deployment earlier = require(view, request.redeploy().get());
         if (!earlier.application().equals(request.application())) {

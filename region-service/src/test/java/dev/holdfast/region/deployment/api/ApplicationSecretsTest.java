@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.Release;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplicationSecretsTest {
@@ -29,7 +30,7 @@ class ApplicationSecretsTest {
         String masked = HoldfastJson.jsonMapper().writeValueAsString(release.withMaskedSecrets());
 
         assertThat(masked + release + release.artifact() + release.chart()).doesNotContain("hunter2");
-        assertThat(ApplicationSecrets.resolve(parse(masked), Optional.of(release), violations))
+        assertThat(ApplicationSecrets.resolve(parse(masked), List.of(release), violations))
                 .isEqualTo(release);
         violations.throwIfAny();
     }
@@ -39,9 +40,26 @@ class ApplicationSecretsTest {
         Release moved =
                 parse(ARTIFACT.replace("files.example", "other.example")).withMaskedSecrets();
 
-        ApplicationSecrets.resolve(moved, Optional.of(parse(ARTIFACT)), violations);
+        ApplicationSecrets.resolve(moved, List.of(parse(ARTIFACT)), violations);
 
         assertThatThrownBy(violations::throwIfAny).hasMessageContaining("release.artifact.url");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"\"hunter2, \"***, release.chart.values[database]", "=hunter2, =***, release.chart.archive.url"})
+    void rejectsAMaskInsideAValue(String secret, String mask, String field) {
+        ApplicationSecrets.resolve(parse(CHART.replace(secret, mask)), List.of(parse(CHART)), violations);
+
+        assertThatThrownBy(violations::throwIfAny).hasMessageContaining(field);
+    }
+
+    @Test
+    void restoresAnEarlierVersionFromItsOwnDeployment() {
+        Release first = parse(CHART);
+        Release second = parse(CHART.replace("\"1\"", "\"2\"").replace("hunter2", "changed"));
+
+        assertThat(ApplicationSecrets.resolve(first.withMaskedSecrets(), List.of(second, first), violations))
+                .isEqualTo(first);
     }
 
     private static Release parse(String json) {
