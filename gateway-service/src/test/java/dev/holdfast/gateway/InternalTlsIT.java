@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.client.Credentials;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.tls.InternalClients;
 import dev.holdfast.model.id.NodeId;
@@ -77,6 +79,11 @@ class InternalTlsIT {
                                 "CN=gateway /api/v1/nodes/web-1/hints Bearer own");
             });
             assertThat(wrong.requests()).isEmpty();
+            assertThat(gateway.shared()
+                            .getBean(ServiceDirectory.class)
+                            .addresses(ServiceId.GATEWAYS)
+                            .get())
+                    .containsExactly(URI.create("https://127.0.0.1:9000"));
             assertThat(gateway.shared()
                             .getBean(MeterRegistry.class)
                             .find("ssl.chain.expiry")

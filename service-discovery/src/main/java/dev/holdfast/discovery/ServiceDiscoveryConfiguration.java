@@ -4,6 +4,7 @@ import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.tls.InternalTlsSettings;
 import dev.holdfast.tls.ServerNames;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -22,9 +23,10 @@ public class ServiceDiscoveryConfiguration {
     @Bean
     DiscoveryClient discoveryClient(
             ServiceDiscoverySettings settings, ServiceAddresses addresses, InternalTlsSettings tls) {
-        Map<String, List<URI>> configured = byKey(addresses);
+        Map<String, List<URI>> configured = new HashMap<>(byKey(addresses));
         if (tls.enabled()) {
-            configured.forEach(ServiceDiscoveryConfiguration::requireHttps);
+            configured.replaceAll(
+                    (key, urls) -> urls.stream().map(url -> toHttps(key, url)).toList());
         }
         return switch (settings.type()) {
             case STATIC -> new StaticDiscoveryClient(configured);
@@ -60,13 +62,12 @@ public class ServiceDiscoveryConfiguration {
                 ServiceId.GATEWAYS.key(), addresses.gateways());
     }
 
-    /** Exempts the defaults, because a process does not have to configure the services that it never calls. */
-    private static void requireHttps(String key, List<URI> urls) {
-        for (URI url : urls) {
-            if (url.getScheme().equals("http") && !url.getHost().equals("127.0.0.1")) {
-                throw new IllegalArgumentException("holdfast.services." + key
-                        + " must contain https URLs when holdfast.tls.bundle is set (got " + url + ")");
-            }
+    /** Converts a loopback URL, such as a default, and rejects any other plain HTTP URL. */
+    private static URI toHttps(String key, URI url) {
+        if (url.getScheme().equals("http") && !url.getHost().equals("127.0.0.1")) {
+            throw new IllegalArgumentException("holdfast.services." + key
+                    + " must contain https URLs when holdfast.tls.bundle is set (got " + url + ")");
         }
+        return URI.create(url.toString().replaceFirst("^http:", "https:"));
     }
 }
