@@ -64,6 +64,10 @@ labels:
 {{ .Values.auth.existingSecret | default (print (include "holdfast.fullname" .) "-auth") }}
 {{- end }}
 
+{{- define "holdfast.keySecret" -}}
+{{ .Values.auth.existingSecret | default (print (include "holdfast.fullname" .) "-store-keys") }}
+{{- end }}
+
 {{/* postgresClusters with their defaults, and with the name of the password's Secret as `secret`. */}}
 {{- define "holdfast.postgresClusters" -}}
 {{- $clusters := dict }}
@@ -143,7 +147,8 @@ spring:
       pem:
         internal:
           reload-on-update: true
-          keystore: {certificate: /etc/holdfast/tls/tls.crt, private-key: /etc/holdfast/tls/tls.key}
+          {{- /* Without verify-keys, a certificate with the wrong key would replace a working one. */}}
+          keystore: {certificate: /etc/holdfast/tls/tls.crt, private-key: /etc/holdfast/tls/tls.key, verify-keys: true}
           truststore: {certificate: /etc/holdfast/tls/ca.crt}
 {{- end }}
 {{- end }}

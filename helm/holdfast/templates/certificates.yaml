@@ -38,6 +38,10 @@
   */}}
   {{- $secret := dict "root" . "component" "tls-ca" }}
   {{- $existing := (lookup "v1" "Secret" .Release.Namespace (include "holdfast.name" $secret)).data | default dict }}
+  {{- $leaf := include "holdfast.name" (dict "root" . "component" "tls-gateway") }}
+  {{- if and (not $existing) (dig "metadata" "annotations" "checksum/certificate" "" (lookup "v1" "Secret" .Release.Namespace $leaf)) }}
+    {{- fail (printf "the Secret %s is missing; restore it, or delete %s too and accept that pods reject each other for up to two minutes" (include "holdfast.name" $secret) $leaf) }}
+  {{- end }}
   {{- range list (sub $revision 1) $revision (add1 $revision) }}
     {{- $certificate := print . ".crt" }}
     {{- $key := print . ".key" }}
@@ -57,6 +61,9 @@ apiVersion: v1
 kind: Secret
 metadata:
   {{- include "holdfast.metadata" $secret | nindent 2 }}
+  annotations:
+    {{- /* Clients, and agents outside the chart, must still trust the installation after it is reinstalled. */}}
+    helm.sh/resource-policy: keep
 data:
   {{- toYaml $authorities | nindent 2 }}
 {{- end }}

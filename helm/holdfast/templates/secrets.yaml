@@ -36,7 +36,11 @@ The keys of one token. Its previous and next values are accepted too, so pods ca
 {{- $secret := lookup "v1" "Secret" .root.Release.Namespace (include "holdfast.name" .) }}
 {{- $existing := $secret.data | default dict }}
 {{- $revision := int .root.Values.auth.revision }}
-{{- $rotate := gt $revision (dig "metadata" "annotations" "holdfast.dev/token-revision" $revision $secret | int) }}
+{{- $stored := dig "metadata" "annotations" "holdfast.dev/token-revision" 1 $secret | int }}
+{{- $rotate := and $existing (eq .component "auth") (ne $revision $stored) }}
+{{- if and $rotate (ne (sub $revision $stored) 1) }}
+  {{- fail (printf "auth.revision must be %d to keep the tokens, or %d to rotate them (got %d)" $stored (add1 $stored) $revision) }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Secret
@@ -59,8 +63,21 @@ data:
 {{- end }}
 
 {{- if not .Values.auth.existingSecret }}
-  {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" "store-encryption-keys" }}
+  {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "auth" "keys" $keys) }}
+  {{- $secret := dict "root" . "component" "store-keys" }}
+  {{- if not (lookup "v1" "Secret" .Release.Namespace (include "holdfast.name" $secret)) }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  {{- include "holdfast.metadata" $secret | nindent 2 }}
+  annotations:
+    {{- /* A hook is not part of the release, so a rollback cannot replace a rotated key with the retired one. */}}
+    helm.sh/hook: pre-install,pre-upgrade
+data:
+  store-encryption-keys: {{ randAlphaNum 40 | b64enc | quote }}
+  {{- end }}
 {{- end }}
 {{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
   {{- if not $cluster.existingSecret }}

@@ -111,7 +111,10 @@ container:
     {{- /* An existing Secret may predate this key. A service that lacks a required key cannot use the store. */}}
     - name: HOLDFAST_STORE_ENCRYPTIONKEYS
       valueFrom:
-        secretKeyRef: {name: {{ quote $auth }}, key: store-encryption-keys, optional: {{ not (empty $values.auth.existingSecret) }}}
+        secretKeyRef:
+          name: {{ include "holdfast.keySecret" .root | quote }}
+          key: store-encryption-keys
+          optional: {{ not (empty $values.auth.existingSecret) }}
     {{- end }}
     {{- with $values.kubernetes.configMapImport }}
     - {name: SPRING_CONFIG_IMPORT, value: "kubernetes:"}

@@ -261,6 +261,23 @@ class HelmInstallIT {
         deletePrimaryPod();
     }
 
+    @Test
+    @Order(11)
+    void protectsTheStoreKeyAndTheOverlapOfRotations() throws Exception {
+        for (String value : List.of("auth.revision", "tls.revision")) {
+            assertThat(shell.attempt("helm upgrade" + RELEASE + " --reuse-values --set " + value + "=5")
+                            .errors())
+                    .contains(value + " must");
+        }
+        String keys = "0123456789abcdef".repeat(4) + "," + secret("store-keys", "store-encryption-keys");
+        kubectl("patch secret holdfast-store-keys -p '{\"stringData\": {\"store-encryption-keys\": \"" + keys
+                + "\"}}'");
+
+        shell.run("helm rollback holdfast");
+
+        assertThat(secret("store-keys", "store-encryption-keys")).isEqualTo(keys);
+    }
+
     /** Rotates, and waits until the four services and the three agents have reloaded their certificates. */
     private void rotate(int revision) throws Exception {
         shell.run("helm upgrade" + RELEASE + WAIT
@@ -283,6 +300,7 @@ class HelmInstallIT {
                         "HOLDFAST_STORE",
                         secret("auth", "store-password"),
                         secret("auth", "service-token"),
+                        secret("store-keys", "store-encryption-keys"),
                         secret("tls-failover", "tls.key"));
         String curl = gateway + "'cd /etc/holdfast/tls; curl -sS --cacert ca.crt"
                 + " -H \"Authorization: Bearer $(<../tokens/token)\" ";

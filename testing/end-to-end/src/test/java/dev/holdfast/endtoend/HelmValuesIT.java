@@ -309,6 +309,36 @@ class HelmValuesIT {
     }
 
     @Test
+    void rotationCreatesNoKeyAndNeedsTokensThatAreAlreadyAccepted(@TempDir Path directory) throws Exception {
+        SHELL.run("deploy/generate-secrets " + directory);
+        Files.delete(directory.resolve("store-encryption-keys"));
+        SHELL.run("deploy/generate-secrets --rotate " + directory);
+        assertThat(directory.resolve("store-encryption-keys")).doesNotExist();
+
+        String token = Files.readString(directory.resolve("admin-token"));
+        Files.delete(directory.resolve("agent-token-next"));
+        assertThat(SHELL.attempt("deploy/generate-secrets --rotate " + directory)
+                        .errors())
+                .contains("agent-token-next");
+        assertThat(directory.resolve("admin-token")).hasContent(token);
+    }
+
+    @Test
+    void completesAnInterruptedRotation(@TempDir Path directory) throws Exception {
+        SHELL.run("deploy/generate-secrets " + directory);
+        String next = Files.readString(directory.resolve("admin-token-next"));
+        Path obstacle = Files.createDirectory(directory.resolve(".service-token.new"));
+        assertThat(SHELL.attempt("deploy/generate-secrets --rotate " + directory)
+                        .status())
+                .isNotZero();
+        Files.delete(obstacle);
+
+        SHELL.run("deploy/generate-secrets --rotate " + directory);
+
+        assertThat(directory.resolve("admin-token")).hasContent(next);
+    }
+
+    @Test
     void usesPlainHttpEverywhereWithoutTls() throws Exception {
         assertThat(
                         SHELL.run(
@@ -337,7 +367,7 @@ class HelmValuesIT {
 
         String generated = SHELL.run(TEMPLATE);
         assertThat(secretValue(generated, "store-encryption-keys")).matches("[A-Za-z0-9]{40}");
-        assertThat(generated.split("key: store-encryption-keys\\s+name: holdfast-auth\\s+optional: false", -1))
+        assertThat(generated.split("key: store-encryption-keys\\s+name: holdfast-store-keys\\s+optional: false", -1))
                 .hasSize(4);
         assertThat(SHELL.run(TEMPLATE + "--set auth.existingSecret=mine"))
                 .containsPattern("key: store-encryption-keys\\s+name: mine\\s+optional: true");

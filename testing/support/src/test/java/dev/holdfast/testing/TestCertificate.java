@@ -70,6 +70,8 @@ public record TestCertificate(String certificate, String privateKey) {
                 "internal",
                 "spring.ssl.bundle.watch.file.quiet-period",
                 "500ms",
+                prefix + "keystore.verify-keys",
+                "true",
                 prefix + "reload-on-update",
                 "true",
                 prefix + "keystore.certificate",
