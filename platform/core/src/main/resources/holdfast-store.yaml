@@ -21,7 +21,7 @@ spring:
       max-lifetime: 600000
       idle-timeout: 300000
       # Connection defaults, which URL parameters override. If the URL lists several hosts
-      # (jdbc:postgresql://a:5432,b:5432/holdfast), the driver connects to the current primary, also after a failover.
+      # (jdbc:postgresql://a:5432,b:5432/holdfast), the service monitors all of them and follows the primary.
       data-source-properties:
         # Seconds, for each host.
         connectTimeout: "3"

@@ -2,7 +2,6 @@ package dev.holdfast.platform.store.postgres;
 
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.HikariPoolMXBean;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerAutoConfiguration;
@@ -19,16 +18,11 @@ import dev.holdfast.platform.store.StoreUnavailableException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Properties;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -81,6 +75,11 @@ public class PostgresStoreAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(PostgresStoreAutoConfiguration.class);
 
     @Bean
+    static StoreConnections storeConnections() {
+        return new StoreConnections();
+    }
+
+    @Bean
     EncryptionKeys encryptionKeys(StoreProperties properties) {
         EncryptionKeys keys = new EncryptionKeys(properties.encryptionKeys());
         if (keys.fingerprints().isEmpty()) {
@@ -127,16 +126,7 @@ public class PostgresStoreAutoConfiguration {
             StoreEncryption encryption) {
         HikariDataSource pool = requireHikariPool(dataSource);
         return new StoreTransactions(
-                manager,
-                jdbc,
-                pool.getMaximumPoolSize(),
-                () -> {
-                    HikariPoolMXBean connections = pool.getHikariPoolMXBean();
-                    if (connections != null) {
-                        connections.softEvictConnections();
-                    }
-                },
-                () -> {
+                manager, jdbc, pool.getMaximumPoolSize(), () -> StoreConnections.evictAll(pool), () -> {
                     migration.flatMap(StoreMigration::pendingReason).ifPresent(reason -> {
                         throw new StoreUnavailableException(
                                 reason, new SQLTransientException("the schema migration is pending"));
@@ -151,7 +141,7 @@ public class PostgresStoreAutoConfiguration {
     ChangeFeed storeChangeFeed(DataSource dataSource) {
         HikariDataSource pool = requireHikariPool(dataSource);
         return new ChangeFeed(
-                () -> openDedicatedConnection(pool),
+                () -> StoreConnections.openDedicated(pool, "change feed"),
                 System::nanoTime,
                 Thread.ofVirtual().name("store-change-feed").factory());
     }
@@ -238,25 +228,5 @@ public class PostgresStoreAutoConfiguration {
                     "the cluster-state store needs a Hikari pool; leave spring.datasource.type unset");
         }
         return pool;
-    }
-
-    /**
-     * Opens a connection outside the pool, with the pool's settings and an application name that operators can
-     * recognize.
-     */
-    private static Connection openDedicatedConnection(HikariDataSource pool) throws SQLException {
-        Properties properties = new Properties();
-        properties.putAll(pool.getDataSourceProperties());
-        // Credentials are absent with trust, peer or certificate authentication.
-        setIfPresent(properties, "user", pool.getUsername());
-        setIfPresent(properties, "password", pool.getPassword());
-        properties.setProperty("ApplicationName", properties.getProperty("ApplicationName", "") + " change feed");
-        return DriverManager.getConnection(pool.getJdbcUrl(), properties);
-    }
-
-    private static void setIfPresent(Properties properties, String name, @Nullable String value) {
-        if (value != null) {
-            properties.setProperty(name, value);
-        }
     }
 }

@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -109,6 +110,38 @@ class PostgresStoreFaultIT extends StoreFaultTestBase {
 
             assertThatThrownBy(() -> opened.reports().publish("one", report))
                     .isInstanceOf(StoreUnavailableException.class);
+        }
+    }
+
+    /** Without a socket timeout, only aborting the connection ends the wait for the frozen server. */
+    @Test
+    void abandonsAFrozenPrimaryAndNeverReadsFromItOnceItIsDeposed() throws Exception {
+        server.execute("CREATE ROLE unprivileged LOGIN; GRANT ALL ON SCHEMA public TO unprivileged");
+        server.stop();
+        try (PostgresServer standby = server.cloneAsStandby(directory.resolve("two"))) {
+            server.configure("synchronous_standby_names = '*'");
+            server.start();
+            standby.start();
+            String url =
+                    "jdbc:postgresql://" + server.address() + "," + standby.address() + "/postgres?socketTimeout=0";
+            try (PostgresStoreFixture opened =
+                    PostgresStoreFixture.open(new PostgresForTests.Database(url, "unprivileged", "unused"))) {
+                ClusterStateStore store = opened.store();
+                ConditionFactory eventually =
+                        await().atMost(RECOVERY_TIMEOUT).ignoreExceptionsInstanceOf(StoreUnavailableException.class);
+                Revision before = eventually.until(() -> declareRegion(store, "north"), _ -> true);
+                awaitRevisionAfter(store, Revision.NONE);
+
+                server.signal("STOP");
+                standby.promote();
+                eventually.until(() -> declareRegion(store, "south").isAfter(before));
+                assertThat(awaitRevisionAfter(store, before)).isGreaterThan(before);
+
+                server.signal("CONT");
+                standby.kill();
+                eventually.untilAsserted(() -> assertThatThrownBy(() -> store.read(view -> view.revision()))
+                        .hasStackTraceContaining(server.address() + "=has no standby to acknowledge commits"));
+            }
         }
     }
 
