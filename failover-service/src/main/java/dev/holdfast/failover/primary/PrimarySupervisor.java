@@ -202,7 +202,7 @@ final class PrimarySupervisor implements AutoCloseable {
      */
     private boolean send(List<NodeCommand> commands, ReconcileContext context) {
         if (commands.stream().anyMatch(NodeCommand.Lease.class::isInstance)
-                && !isCurrent(commands.getFirst().fencingToken())) {
+                && !isCurrent(commands.getFirst().fencingToken(), context)) {
             return false;
         }
         dispatch(commands, context);
@@ -249,11 +249,14 @@ final class PrimarySupervisor implements AutoCloseable {
      * Returns whether the store is still at this epoch and step. A lease is computed from an agent clock reading taken before
      * this check. It therefore expires in time for any replica that later finds a newer epoch, however long this
      * replica was paused.
+     *
+     * <p>The read may come from a deposed primary of the store. That server cannot renew this replica's own lease.
      */
-    private boolean isCurrent(FencingToken token) {
-        return store.<Boolean>read(view -> view.primary(cluster)
+    private boolean isCurrent(FencingToken token, ReconcileContext context) {
+        boolean stored = store.<Boolean>read(view -> view.primary(cluster)
                 .filter(current -> current.record().fencingToken().equals(token))
                 .isPresent());
+        return stored && context.now().isBefore(context.lease().expiresAt());
     }
 
     private PrimaryDecision decide(ClusterPrimary stored, PrimaryDecisionInput input) {

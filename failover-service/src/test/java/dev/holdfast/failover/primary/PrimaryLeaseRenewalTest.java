@@ -52,6 +52,7 @@ class PrimaryLeaseRenewalTest {
             new FailoverMetrics(new SimpleMeterRegistry(), clusters.store));
 
     private Runnable beforeReconciling = () -> {};
+    private long pausedNanos;
 
     PrimaryLeaseRenewalTest() {
         clusters.declare(DB.value());
@@ -104,6 +105,17 @@ class PrimaryLeaseRenewalTest {
         assertThat(renewsLease(observed)).isTrue();
 
         beforeReconciling = clusters.store::startOutage;
+
+        assertThat(renewsLease(observed)).isFalse();
+    }
+
+    /** A deposed primary of the store still returns the old epoch. */
+    @Test
+    void replicaWhoseOwnLeaseExpiredDuringAPauseGrantsNoLease() {
+        clusters.await(DB, this::reconcileAndCheckStable);
+        ClusterState observed = observe();
+
+        beforeReconciling = () -> pausedNanos += Duration.ofMinutes(2).toNanos();
 
         assertThat(renewsLease(observed)).isFalse();
     }
@@ -173,7 +185,7 @@ class PrimaryLeaseRenewalTest {
             }
         };
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        new ReconcilerRuntime(clusters.store, clusters.store, "test", System::nanoTime, registry)
+        new ReconcilerRuntime(clusters.store, clusters.store, "test", () -> System.nanoTime() + pausedNanos, registry)
                 .newController(new ControllerOptions("test", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)), once)
                 .runOnce();
         String outcome = Objects.requireNonNull(registry.get("holdfast.controller.reconciliations")
