@@ -38,6 +38,7 @@ tags:
   - {name: Applications, description: Declare where an application runs and how it scales.}
   - {name: Deployments, description: Roll releases out and back.}
   - {name: Snapshots, description: "Keep named database snapshots, and export or import the state of the control plane."}
+  - {name: Store, description: Inspect and operate the highly available state store.}
   - {name: Journal, description: Audit and follow state changes.}
   - {name: Gateway, description: Inspect the routing state and counters of one gateway.}
 paths: {}

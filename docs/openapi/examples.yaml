@@ -85,6 +85,12 @@ operations:
   degradeDurability:
     path: {id: db}
     body: {reason: Both standbys are lost}
+  startStoreSwitchover:
+    body: {reason: Planned maintenance}
+  startStoreFailover:
+    body: {reason: Failover drill}
+  degradeStore:
+    body: {reason: Both standbys are lost}
   pauseAutomaticFailover:
     path: {id: db}
     body: {reason: Network maintenance}

@@ -1678,3 +1678,30 @@ Silence:
   startsAt: Start time.
   endsAt: End time.
   version: Revision of the last change.
+
+StoreView:
+  managed: Whether Holdfast runs the store as a cluster. If not, the other fields are absent or empty.
+  recordLocation: etcd key or ConfigMap that holds the primary record.
+  primary: The only node that may be primary in this epoch. Absent before bootstrap.
+  epoch: Increases whenever the primary may change.
+  phase: Phase of the failover state machine.
+  guaranteed: Synchronous quorum that is guaranteed to have every acknowledged change.
+  blocked: Reason that no action is taken despite a fault.
+  readiness: Whether the nodes could fail over now. Does not cover etcd or the Kubernetes API.
+  problems: Reasons that the store is not fully redundant. Empty if it would survive the loss of any node.
+  nodes: The three nodes, as the responding replica sees them.
+  events: Up to 50 recent decisions, oldest first.
+
+StoreViewStoreNodeView:
+  id: Node ID.
+  region: Configured region.
+  state: State of the server, such as `RUNNING`, or `UNREACHABLE` if its agent does not respond.
+  role: Role of a running server.
+  upstream: Node from which a standby streams.
+  position: Timeline and flush LSN of a running server.
+
+StoreEvent:
+  at: Time of the decision.
+  type: Event type, as in the journal of other clusters.
+  actor: Token or service that caused the event.
+  message: Human-readable description.

@@ -66,6 +66,9 @@ final class FakeAgent implements AgentApi {
     private @Nullable String lastRestartId;
     boolean failsRestart;
 
+    /** Whether a standby stops reporting an upstream that has crashed. */
+    boolean detectsUpstreamCrash;
+
     /** The result of every consistency check on this node. */
     String checkResult = "10";
 
@@ -333,7 +336,9 @@ final class FakeAgent implements AgentApi {
                         ? Optional.of(new WalPosition(timeline, new Lsn(flushLsn)))
                         : Optional.empty(),
                 running ? Optional.of(new Lsn(forkedAt)) : Optional.empty(),
-                Optional.ofNullable(upstream),
+                Optional.ofNullable(upstream)
+                        .filter(source -> !detectsUpstreamCrash
+                                || Objects.requireNonNull(peers.get(source)).state != PostgresState.CRASHED),
                 isPrimary() ? Optional.of(sender()) : Optional.empty(),
                 Optional.ofNullable(clonedBy),
                 Optional.empty(),

@@ -75,7 +75,7 @@ public enum AlertType {
             Severity.CRITICAL,
             90,
             "control-plane-degraded",
-            "A control service has no live replica, or an observer is missing or isolated."),
+            "A control service has no live replica, an observer is missing or isolated, or the store cannot fail over."),
     STORE_UNAVAILABLE(
             Severity.CRITICAL, 30, "store-unavailable", "A replica of health-service cannot write to the store.");
 

@@ -46,7 +46,9 @@ class OpenApiExamplesIT {
         List<Arguments> examples = new ArrayList<>();
         JsonNode paths = quickstart.control().get("/v3/api-docs").path("paths");
         paths.forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
+            // The default quickstart has no store cluster. HighlyAvailableStoreIT sends those examples.
             if (operation.has("requestBody")
+                    && !path.startsWith("/api/v1/store/")
                     && !operation.at("/requestBody/content").has("application/gzip")) {
                 String name = operation.path("operationId").asString();
                 examples.add(argumentSet(name, method.toUpperCase(Locale.ROOT), path, operation));

@@ -65,16 +65,11 @@ class FailoverController {
         if (request.allowDataLoss()) {
             SafetyOverride.requireAllowed("allowDataLoss", request.reason());
         }
-        String caller = Caller.current().name();
-        var template = new RequestTemplate(
-                request.epoch(),
-                epoch -> new OperatorRequest.Failover(
-                        epoch,
-                        caller,
-                        request.target(),
-                        request.allowDataLoss(),
-                        request.reason().orElse("")));
-        return submit(write, id, Optional.of(request), template);
+        return submit(
+                write,
+                id,
+                Optional.of(request),
+                request.toTemplate(Caller.current().name()));
     }
 
     @PostMapping("/switchover")
@@ -95,11 +90,7 @@ class FailoverController {
                     Optional.of(request),
                     change -> FailoverCommands.scheduleSwitchover(change, id, request, caller));
         }
-        var template = new RequestTemplate(
-                request.epoch(),
-                epoch -> new OperatorRequest.Switchover(
-                        epoch, caller, request.target(), request.reason().orElse("")));
-        return submit(write, id, Optional.of(request), template);
+        return submit(write, id, Optional.of(request), request.toTemplate(caller));
     }
 
     @PostMapping("/switchover/cancel")

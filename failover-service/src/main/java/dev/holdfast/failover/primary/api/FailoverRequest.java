@@ -3,6 +3,8 @@ package dev.holdfast.failover.primary.api;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.api.VisibleText;
+import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
@@ -29,10 +31,17 @@ public record FailoverRequest(
 
     static final int MAX_REASON_LENGTH = 1000;
 
-    static final FailoverRequest EMPTY =
+    public static final FailoverRequest EMPTY =
             new FailoverRequest(Optional.empty(), false, Optional.empty(), Optional.empty());
 
     public FailoverRequest {
         allowDataLoss = requireNonNullElse(allowDataLoss, false);
+    }
+
+    /** Returns the request for the decider. The caller must have authorized {@code allowDataLoss}. */
+    public RequestTemplate toTemplate(String operator) {
+        return new RequestTemplate(
+                epoch,
+                current -> new OperatorRequest.Failover(current, operator, target, allowDataLoss, reason.orElse("")));
     }
 }

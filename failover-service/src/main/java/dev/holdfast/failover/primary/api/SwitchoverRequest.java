@@ -1,6 +1,8 @@
 package dev.holdfast.failover.primary.api;
 
 import dev.holdfast.api.VisibleText;
+import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
@@ -25,6 +27,12 @@ public record SwitchoverRequest(
                 reason,
         Optional<@Min(1) Long> epoch) {
 
-    static final SwitchoverRequest EMPTY =
+    public static final SwitchoverRequest EMPTY =
             new SwitchoverRequest(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Returns the request for the decider, which starts the switchover immediately. */
+    public RequestTemplate toTemplate(String operator) {
+        return new RequestTemplate(
+                epoch, current -> new OperatorRequest.Switchover(current, operator, target, reason.orElse("")));
+    }
 }

@@ -1,9 +1,7 @@
 package dev.holdfast.failover.publication.config;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
+import dev.holdfast.failover.client.KubernetesClients;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import org.hibernate.validator.constraints.time.DurationMax;
@@ -26,14 +24,7 @@ record KubernetesSettings(
         @DefaultValue("2s") @NotNull @DurationMin(millis = 50) @DurationMax(seconds = 30)
         Duration timeout) {
 
-    /** Creates a client without automatic retries, because the publisher must read again before it retries. */
     KubernetesClient toClient() {
-        int millis = Math.toIntExact(timeout.toMillis());
-        Config config = new ConfigBuilder(Config.autoConfigure(null))
-                .withConnectionTimeout(millis)
-                .withRequestTimeout(millis)
-                .withRequestRetryBackoffLimit(0)
-                .build();
-        return new KubernetesClientBuilder().withConfig(config).build();
+        return KubernetesClients.withoutRetries(timeout);
     }
 }

@@ -75,7 +75,8 @@ public enum UpstreamService {
                     "evacuations",
                     "region-matrix" -> Optional.of(REGION);
             case "observers", "alerts", "alert-rules", "silences" -> Optional.of(HEALTH);
-            case "operations", "failovers", "restores", "snapshots", "dr-plans", "drills" -> Optional.of(FAILOVER);
+            case "operations", "failovers", "restores", "snapshots", "dr-plans", "drills", "store" ->
+                Optional.of(FAILOVER);
             default -> Optional.empty();
         };
     }

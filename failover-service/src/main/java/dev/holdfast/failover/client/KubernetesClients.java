@@ -1,0 +1,24 @@
+package dev.holdfast.failover.client;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.time.Duration;
+
+/** Creates clients for the Kubernetes cluster where the service runs, or the one in its kubeconfig. */
+public final class KubernetesClients {
+
+    private KubernetesClients() {}
+
+    /** Creates a client for callers that must read again before they retry a write. */
+    public static KubernetesClient withoutRetries(Duration timeout) {
+        int millis = Math.toIntExact(timeout.toMillis());
+        Config config = new ConfigBuilder(Config.autoConfigure(null))
+                .withConnectionTimeout(millis)
+                .withRequestTimeout(millis)
+                .withRequestRetryBackoffLimit(0)
+                .build();
+        return new KubernetesClientBuilder().withConfig(config).build();
+    }
+}

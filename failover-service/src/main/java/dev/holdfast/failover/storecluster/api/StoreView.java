@@ -1,0 +1,97 @@
+package dev.holdfast.failover.storecluster.api;
+
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.storecluster.decision.StoreEvent;
+import dev.holdfast.failover.storecluster.decision.StoreObservation;
+import dev.holdfast.failover.storecluster.decision.StoreRecord;
+import dev.holdfast.failover.storecluster.decision.StoreStatus;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of the store cluster.
+ *
+ * @param managed whether Holdfast runs the store as a cluster; if not, all other fields are empty
+ * @param recordLocation the etcd key or ConfigMap that holds the primary record
+ * @param problems why the store is not fully redundant; empty if it would survive the loss of any node
+ * @param events the latest decisions, oldest first
+ */
+public record StoreView(
+        boolean managed,
+        Optional<String> recordLocation,
+        Optional<NodeId> primary,
+        Optional<Long> epoch,
+        Optional<FailoverPhase> phase,
+        Optional<SyncQuorum> guaranteed,
+        Optional<Rejection> blocked,
+        Optional<FailoverReadiness> readiness,
+        List<String> problems,
+        List<StoreNodeView> nodes,
+        List<StoreEvent> events) {
+
+    static final StoreView UNMANAGED = new StoreView(
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of());
+
+    /**
+     * A node of the store cluster.
+     *
+     * @param state the state of its server, or {@code UNREACHABLE}; the other reported fields are then empty
+     * @param upstream the node from which a standby streams
+     */
+    public record StoreNodeView(
+            NodeId id,
+            RegionId region,
+            String state,
+            Optional<AgentReport.Role> role,
+            Optional<NodeId> upstream,
+            Optional<WalPosition> position) {}
+
+    static StoreView of(StoreStatus status) {
+        Optional<PrimaryRecord> record = status.record().map(StoreRecord::primary);
+        StoreObservation observation = status.observation();
+        return new StoreView(
+                true,
+                Optional.of(status.location()),
+                record.map(known -> known.primaryState().primary()),
+                record.map(known -> known.fencingToken().epoch()),
+                record.map(PrimaryRecord::phase),
+                record.map(known -> known.primaryState().guaranteed()),
+                record.flatMap(PrimaryRecord::blocked),
+                status.readiness(),
+                status.problems(),
+                observation.members().stream()
+                        .map(member -> toNodeView(member, observation.currentReport(member.id())))
+                        .toList(),
+                status.record().map(StoreRecord::events).orElse(List.of()));
+    }
+
+    private static StoreNodeView toNodeView(Member member, Optional<AgentReport> report) {
+        Optional<AgentReport> running = report.filter(known -> known.postgres() == AgentReport.Postgres.RUNNING);
+        return new StoreNodeView(
+                member.id(),
+                member.region(),
+                report.map(known -> known.postgres().name()).orElse("UNREACHABLE"),
+                running.map(AgentReport::role),
+                running.flatMap(AgentReport::upstream),
+                running.map(AgentReport::position));
+    }
+}
