@@ -1,5 +1,5 @@
-# A redundant installation across three zones, with an external store. Copy this file and replace the example values.
-# Create the four Secrets first, as docs/getting-started/kubernetes.md describes.
+# A redundant installation across three zones, including the store. Copy this file and replace the example values.
+# Create the three Secrets first, as docs/getting-started/kubernetes.md describes.
 image:
   registry: registry.example.com/holdfast
 
@@ -11,10 +11,14 @@ tls:
   issuerRef: {name: internal-ca, kind: Issuer}
   requireClientCertificates: true
 
+# For a managed PostgreSQL instead, replace these keys with `external`.
 store:
-  external:
-    url: jdbc:postgresql://store.example.com:5432/holdfast?sslmode=require
-    existingSecret: holdfast-store
+  highlyAvailable: true
+  storage: {size: 20Gi}
+  pod: {minZones: 3}
+  resources:
+    requests: {cpu: 250m, memory: 1Gi}
+    limits: {memory: 2Gi}
 
 gateway:
   autoscaling: {enabled: true, minReplicas: 3}

@@ -120,7 +120,14 @@ store:
     # A Secret with that user's password. Required with `url`.
     existingSecret: ""
     passwordKey: password
-  # The remaining keys configure the bundled store, which is a single server.
+  # The remaining keys configure the bundled store.
+  # Whether it has three nodes with automatic failover instead of one server. Changing this does not move the data.
+  # See docs/guides/highly-available-store.md.
+  highlyAvailable: false
+  # With highlyAvailable: the {region, zone} of each of the three pods, for readiness reports. Empty if unknown.
+  nodes: []
+  # With highlyAvailable: the application.yaml of the agents.
+  config: {}
   # A complete image reference. Defaults to the node-agent image.
   image: ""
   storage: {size: 5Gi, className: ""}

@@ -80,6 +80,24 @@ labels:
 {{- toYaml $clusters }}
 {{- end }}
 
+{{/* Every StatefulSet of agents, by component: the PostgreSQL clusters, and the store if it is highly available. */}}
+{{- define "holdfast.agentSets" -}}
+{{- $sets := dict }}
+{{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
+  {{- $_ := set $sets (print "pg-" $id) (merge $cluster (dict "id" $id "nodePrefix" $id "passwordKey" "postgres-password")) }}
+{{- end }}
+{{- if .Values.store.highlyAvailable }}
+  {{- $store := dict "id" "holdfast-store" "nodePrefix" "store" "replicas" 3 "secret" (include "holdfast.authSecret" .) "passwordKey" "store-password" }}
+  {{- $_ := set $sets "store-ha" (merge $store (deepCopy .Values.store)) }}
+{{- end }}
+{{- toYaml $sets }}
+{{- end }}
+
+{{/* The host name of a node of the highly available store. Takes a list: the chart's context and the ordinal. */}}
+{{- define "holdfast.storeHost" -}}
+{{ include "holdfast.fullname" (first .) }}-store-ha-{{ last . }}.{{ (first .).Release.Namespace }}.svc
+{{- end }}
+
 {{/* The gateway's PostgreSQL ports, as a map from the key in the values to the port. */}}
 {{- define "holdfast.listeners" -}}
 {{- $ports := dict }}

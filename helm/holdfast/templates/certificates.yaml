@@ -14,12 +14,12 @@
 {{- range list "region" "failover" }}
   {{- $_ := set $hosts . (list (print $fullname "-" . "-pods" $domain) (print $fullname "-" . $domain)) }}
 {{- end }}
-{{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
+{{- range $component, $cluster := include "holdfast.agentSets" . | fromYaml }}
   {{- $nodes := list }}
   {{- range until (int $cluster.replicas) }}
-    {{- $nodes = append $nodes (printf "%s-pg-%s-%d%s" $fullname $id . $domain) }}
+    {{- $nodes = append $nodes (printf "%s-%s-%d%s" $fullname $component . $domain) }}
   {{- end }}
-  {{- $_ := set $hosts (print "pg-" $id) $nodes }}
+  {{- $_ := set $hosts $component $nodes }}
 {{- end }}
 {{- range $component, $names := $hosts }}
   {{- $_ := set $hosts $component (append $names (include "holdfast.metricsHost" $)) }}

@@ -40,7 +40,9 @@ spec:
 {{- range $component, $callers := dict "health" $healthCallers "failover" $failoverCallers "region" (list "declare") }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}
 {{- end }}
-{{- if not .Values.store.external.url }}
+{{- if .Values.store.highlyAvailable }}
+  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store-ha" "from" (append (without $services "gateway") "store-ha") "ports" (list "http" "postgres")) }}
+{{- else if not .Values.store.external.url }}
   {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" (without $services "gateway") "ports" (list "postgres")) }}
 {{- end }}
 {{- range $component := $agents }}

@@ -1,22 +1,28 @@
-{{- /* Managed PostgreSQL clusters. declarations.yaml declares them to Holdfast. */}}
+{{- /* Managed PostgreSQL clusters, which declarations.yaml declares to Holdfast, and the highly available store. */}}
 
 {{- define "holdfast.postgres.config" -}}
 holdfast:
   agent:
-    cluster: {{ quote .id }}
-    node: {{ .id }}-${POD_INDEX}
+    cluster: {{ quote .values.id }}
+    node: {{ .values.nodePrefix }}-${POD_INDEX}
+    {{- if ne .component "store-ha" }}
     shutdown-switchover:
       url: {{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
       timeout: {{ .values.switchoverTimeoutSeconds }}s
+    {{- end }}
     postgres:
       {{- /* Pods on different Kubernetes nodes are in different subnets, so the default, samenet, does not match. */}}
       replication-networks: [all]
+      {{- if eq .component "store-ha" }}
+      parameters: {max_connections: "300"}
+      {{- else }}
       hba: {{ toJson .values.hba }}
+      {{- end }}
 {{- end }}
 
 {{- define "holdfast.postgres.pod" -}}
 spec:
-  terminationGracePeriodSeconds: {{ add .values.switchoverTimeoutSeconds 45 }}
+  terminationGracePeriodSeconds: {{ add (.values.switchoverTimeoutSeconds | default 0) 45 }}
 container:
   name: postgres
   ports:
@@ -27,7 +33,7 @@ container:
   env:
     - name: POD_INDEX
       valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
-    {{- include "holdfast.secretEnv" (list "HOLDFAST_AGENT_POSTGRES_PASSWORD" .values.secret "postgres-password") | nindent 4 }}
+    {{- include "holdfast.secretEnv" (list "HOLDFAST_AGENT_POSTGRES_PASSWORD" .values.secret .values.passwordKey) | nindent 4 }}
   volumeMounts:
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: shared-memory, mountPath: /dev/shm}
@@ -44,8 +50,9 @@ volumes:
   {{- end }}
 {{- end }}
 
-{{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
-{{- $cluster := dict "root" $ "component" (print "pg-" $id) "id" $id "values" $values "token" "agent" "certificate" (print "pg-" $id) }}
+{{- range $component, $values := include "holdfast.agentSets" . | fromYaml }}
+{{- $token := eq $component "store-ha" | ternary "" "agent" }}
+{{- $cluster := dict "root" $ "component" $component "values" $values "token" $token "certificate" $component }}
 {{- $credentials := include "holdfast.credentialsConfig" $cluster | fromYaml }}
 {{- $config := mustMergeOverwrite $credentials (include "holdfast.postgres.config" $cluster | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $cluster (dict "config" $config "image" "node-agent" "template" "holdfast.postgres.pod") }}

@@ -25,6 +25,13 @@ metadata:
 rules:
   - {apiGroups: [""], resources: [services, endpoints], verbs: [get, list, watch]}
 
+{{- if .Values.store.highlyAvailable }}
+{{- $record := dict "root" . "component" "store-record" "accounts" (list "failover") }}
+{{- include "holdfast.role" $record }}
+rules:
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ include "holdfast.name" $record }}], verbs: [get, patch]}
+{{- end }}
+
 {{- if $kubernetes.configMapImport }}
 {{- $accounts = append $accounts "health" }}
 {{- include "holdfast.role" (dict "root" . "component" "config-import" "accounts" $accounts) }}

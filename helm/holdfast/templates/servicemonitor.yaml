@@ -29,7 +29,7 @@ spec:
         credentials: {name: {{ include "holdfast.authSecret" . | quote }}, key: metrics-token}
       {{- /* The labels that the rules and dashboards expect. The job starts as the component, such as pg-orders. */}}
       relabelings:
-        - {action: replace, sourceLabels: [job], regex: pg-.+, targetLabel: job, replacement: agent}
+        - {action: replace, sourceLabels: [job], regex: pg-.+|store-ha, targetLabel: job, replacement: agent}
         - {action: replace, sourceLabels: [job], targetLabel: job, replacement: holdfast-$1}
         - {action: replace, sourceLabels: [__meta_kubernetes_pod_name], targetLabel: instance}
         - {action: replace, targetLabel: installation, replacement: {{ include "holdfast.installation" . | quote }}}

@@ -49,6 +49,20 @@ holdfast:
     kubernetes:
       enabled: true
   {{- end }}
+  {{- if and (eq .component "failover") $values.store.highlyAvailable }}
+  store-cluster:
+    kubernetes: {namespace: {{ quote $namespace }}, config-map: {{ $fullname }}-store-record}
+    nodes:
+      {{- range $ordinal := until 3 }}
+      {{- $host := include "holdfast.storeHost" (list $.root $ordinal) }}
+      - id: store-{{ $ordinal }}
+        address: {{ $host }}:5432
+        agent: {{ $host }}:9401
+        {{- with $values.store.nodes }}
+        {{- index . $ordinal | toYaml | nindent 8 }}
+        {{- end }}
+      {{- end }}
+  {{- end }}
   {{- if and (eq .component "region") $values.kubernetes.region }}
   region:
     kubernetes:
@@ -104,7 +118,11 @@ container:
     {{- include "holdfast.secretEnv" (list "HOLDFAST_STORE_PASSWORD" $store.existingSecret $store.passwordKey) | nindent 4 }}
     {{- else }}
     - name: HOLDFAST_STORE_URL
+      {{- if $values.store.highlyAvailable }}
+      value: jdbc:postgresql://{{ range until 3 }}{{ if . }},{{ end }}{{ include "holdfast.storeHost" (list $.root .) }}:5432{{ end }}/postgres
+      {{- else }}
       value: jdbc:postgresql://{{ include "holdfast.fullname" .root }}-store:5432/holdfast
+      {{- end }}
     {{- include "holdfast.secretEnv" (list "HOLDFAST_STORE_PASSWORD" $auth "store-password") | nindent 4 }}
     {{- end }}
     {{- if ne .component "gateway" }}

@@ -21,7 +21,16 @@ volumes:
       items: [{key: store-password, path: store-password}]
 {{- end }}
 
-{{- if not .Values.store.external.url }}
+{{- if .Values.store.highlyAvailable }}
+{{- /*
+The primary record of the nodes in postgres.yaml. failover-service writes the data, so upgrades and rollbacks leave it
+alone. After a reinstallation, the existing primary is adopted.
+*/}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "holdfast.metadata" (dict "root" . "component" "store-record") | nindent 2 }}
+{{- else if not .Values.store.external.url }}
 {{- $store := dict "root" . "component" "store" "values" .Values.store "image" "node-agent" "template" "holdfast.store.pod" }}
 apiVersion: apps/v1
 kind: StatefulSet

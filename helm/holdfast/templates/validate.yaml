@@ -81,6 +81,21 @@
 {{- if ne (empty .Values.store.external.url) (empty .Values.store.external.existingSecret) }}
   {{- fail "store.external.url and store.external.existingSecret must be set together" }}
 {{- end }}
+{{- with .Values.store }}
+  {{- if and .highlyAvailable .external.url }}
+    {{- fail "store.highlyAvailable and store.external.url are mutually exclusive; set store.highlyAvailable to false" }}
+  {{- end }}
+  {{- if and .nodes (or (ne (len .nodes) 3) (not .highlyAvailable)) }}
+    {{- fail (printf "store.nodes requires store.highlyAvailable and must have 3 entries (got %d)" (len .nodes)) }}
+  {{- end }}
+  {{- range $index, $node := .nodes }}
+    {{- include "holdfast.validateLocality" (list $ (printf "store.nodes[%d]" $index) $node) }}
+  {{- end }}
+  {{- $other := print $fullname (empty .highlyAvailable | ternary "-store-ha" "-store") }}
+  {{- if and (not .external.url) (lookup "apps/v1" "StatefulSet" $.Release.Namespace $other) }}
+    {{- fail (printf "changing store.highlyAvailable does not move the data; export a control-plane snapshot and delete the StatefulSet %s first (see docs/guides/highly-available-store.md)" $other) }}
+  {{- end }}
+{{- end }}
 {{- if and .Values.prometheusRule.enabled (not .Values.serviceMonitor.enabled) }}
   {{- fail "prometheusRule.enabled requires serviceMonitor.enabled, which sets the labels that the rules select" }}
 {{- end }}

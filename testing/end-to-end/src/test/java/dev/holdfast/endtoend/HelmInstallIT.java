@@ -278,6 +278,40 @@ class HelmInstallIT {
         assertThat(secret("store-keys", "store-encryption-keys")).isEqualTo(keys);
     }
 
+    /** Needs only the first test. */
+    @Test
+    @Order(12)
+    void movesToAHighlyAvailableStoreThatSurvivesTheLossOfItsPrimary() throws Exception {
+        String upgrade = "helm upgrade" + RELEASE + WAIT + " --reuse-values --set store.highlyAvailable=true"
+                + ",failover.replicas=2,gateway.controlService.type=NodePort,tls.controlHosts={$NODE}";
+        assertThat(shell.attempt(upgrade).errors()).contains("does not move the data");
+        kubectl("delete statefulset holdfast-store");
+        shell.run(upgrade);
+        ControlApi control = control(secret("auth", "admin-token"), secret("tls-gateway", "ca.crt"));
+        String formerPrimary = awaitRedundantStore(control).path("primary").asString();
+        control.put("/api/v1/regions/kept", "{\"zones\": [\"a\"]}");
+
+        kubectl("delete pod holdfast-" + formerPrimary.replace("store", "store-ha"));
+
+        JsonNode store = awaitRedundantStore(control);
+        assertThat(store.path("primary").asString()).isNotEqualTo(formerPrimary);
+        assertThat(store.findValuesAsString("type")).containsOnlyOnce("CLUSTER_BOOTSTRAPPED");
+        assertThat(control.get("/api/v1/regions/kept").has("zones")).isTrue();
+        shell.run(upgrade);
+        assertThat(kubectl("get configmap holdfast-store-record -o jsonpath={.data.record}"))
+                .contains("FAILOVER_STARTED");
+    }
+
+    private static JsonNode awaitRedundantStore(ControlApi control) {
+        return await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .until(
+                        () -> control.get("/api/v1/store"),
+                        store -> store.path("problems").isEmpty()
+                                && store.at("/guaranteed/standbys").size() == 2);
+    }
+
     /** Rotates, and waits until the four services and the three agents have reloaded their certificates. */
     private void rotate(int revision) throws Exception {
         shell.run("helm upgrade" + RELEASE + WAIT

@@ -50,6 +50,7 @@ class HelmValuesIT {
             health.replicas=2                                            | health.replicas
             store.external.url=postgres://store/holdfast                 | store.external.url
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
+            store.nodes[0].region=default,store.nodes[0].zone=default    | store.nodes
             ingress.control.enabled=true                                 | ingress.control.hosts
             prometheusRule.enabled=true                                  | serviceMonitor.enabled
             kubernetes.region=west                                       | kubernetes.region
@@ -248,7 +249,8 @@ class HelmValuesIT {
         assertThat(SHELL.run(command))
                 .isEqualTo(SHELL.run(command))
                 .contains("kind: ServiceMonitor", "kind: HorizontalPodAutoscaler", "kind: NetworkPolicy")
-                .doesNotContain("kind: Secret", "ClusterRole", "component: store");
+                .contains("component: store-ha", "config-map: holdfast-store-record")
+                .doesNotContain("kind: Secret", "ClusterRole", "component: store\n");
     }
 
     @Test
