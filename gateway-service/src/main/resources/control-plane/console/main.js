@@ -18,6 +18,7 @@ import { journalPage } from "./pages/journal.js";
 import { operationPage } from "./pages/operation.js";
 import { operationsPage } from "./pages/operations.js";
 import { overviewPage } from "./pages/overview.js";
+import { storePage } from "./pages/store.js";
 import { clearQueries, dropUnusedQueries } from "./queries.js";
 import { onRender, requestRender } from "./rendering.js";
 import { currentRoute } from "./router.js";
@@ -36,6 +37,7 @@ const SECTIONS = [
   { path: "dr-plans", label: "DR plans", page: drPlansPage, detail: drPlanPage },
   { path: "drills", parent: "dr-plans", detail: drillPage },
   { path: "operations", label: "Operations", page: operationsPage, detail: operationPage },
+  { path: "store", label: "Store", page: storePage },
   { path: "journal", label: "Journal", page: journalPage },
 ];
 

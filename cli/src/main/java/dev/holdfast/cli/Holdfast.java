@@ -33,6 +33,7 @@ import dev.holdfast.cli.session.Converters;
 import dev.holdfast.cli.session.Environment;
 import dev.holdfast.cli.session.Session;
 import dev.holdfast.cli.status.StatusCommand;
+import dev.holdfast.cli.status.StoreCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -126,6 +127,7 @@ public final class Holdfast {
     private List<Object> commands() {
         return List.of(
                 new StatusCommand(session),
+                new StoreCommand(session),
                 new GetCommand(session),
                 new DescribeCommand(session),
                 new EventsCommand(session),

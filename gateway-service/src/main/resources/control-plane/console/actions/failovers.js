@@ -40,6 +40,18 @@ export function primaryActions(cluster) {
   ];
 }
 
+/** Returns the action that moves the primary of a highly available store. */
+export function storeSwitchover(store) {
+  return {
+    label: "Switch over",
+    subject: "the store",
+    path: "/store/switchover",
+    description: `${store.primary} is shut down cleanly, and a standby is promoted. No data is lost, and traffic
+      continues. Changes and failovers wait for a few seconds.`,
+    ...promotion({ members: store.nodes, primary: store }),
+  };
+}
+
 /** The request carries the epoch that the operator saw, so that it is rejected if the primary has changed since. */
 function promotion({ members, primary }) {
   const standbys = members.filter((node) => node.id !== primary.primary).map((node) => [node.id, node.id]);

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
-import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,7 +23,7 @@ public final class FailoverCommand extends PromotionCommand {
 
     @Override
     ApiPath path() {
-        return ResourceKind.CLUSTER.path(cluster, "failover");
+        return pathOf("failover");
     }
 
     @Override
@@ -34,6 +33,6 @@ public final class FailoverCommand extends PromotionCommand {
 
     @Override
     String subject() {
-        return "a failover of cluster " + cluster;
+        return "a failover of " + owner();
     }
 }

@@ -67,6 +67,22 @@ record Progress(State state, List<String> lines, String summary) {
                 state, stepLines(text(report, "id"), operation.isObject() ? operation : report), summary.toString());
     }
 
+    /** Compares the store with the response that accepted the request, which still names the former primary. */
+    static Progress ofStoreFailover(JsonNode accepted, JsonNode store) {
+        String primary = text(store, "primary");
+        // Another replica may not have read the request yet.
+        boolean started =
+                store.path("epoch").asLong(0) >= accepted.path("epoch").asLong();
+        List<String> lines =
+                started ? List.of(withDetail(text(store, "phase"), text(store.path("blocked"), "reason"))) : List.of();
+        if (!started || !text(store, "phase").equals("STEADY")) {
+            return new Progress(State.RUNNING, lines, "The store's primary is being replaced");
+        }
+        return primary.equals(text(accepted, "primary"))
+                ? new Progress(State.FAILED, lines, primary + " is still the store's primary; see `holdfast store`")
+                : new Progress(State.SUCCEEDED, lines, primary + " is the store's primary");
+    }
+
     /** A blocked failover is still running, because it resumes when the cause is removed. */
     static Progress ofFailover(JsonNode report) {
         String reportState = text(report, "state");

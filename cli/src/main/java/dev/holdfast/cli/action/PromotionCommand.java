@@ -1,6 +1,9 @@
 package dev.holdfast.cli.action;
 
+import dev.holdfast.cli.api.ApiPath;
+import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.output.Json;
+import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -11,8 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** A command that replaces the primary of a cluster. */
 abstract class PromotionCommand extends StartCommand {
 
-    @Parameters(paramLabel = "CLUSTER", description = "ID of the cluster.")
-    String cluster = "";
+    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "ID of the cluster.")
+    private String cluster = "";
+
+    @Option(names = "--store", description = "Replace the primary of the highly available store instead.")
+    private boolean store;
 
     @Option(names = "--to", paramLabel = "NODE", description = "Node to promote. Default: the best standby.")
     private @Nullable String target;
@@ -30,6 +36,19 @@ abstract class PromotionCommand extends StartCommand {
         super(session);
     }
 
+    /** Returns the path of an action on the cluster or the store. */
+    final ApiPath pathOf(String action) {
+        if (store != cluster.isEmpty()) {
+            throw CommandException.usage("specify either CLUSTER or --store");
+        }
+        return store ? ApiPath.of("store", action) : ResourceKind.CLUSTER.path(cluster, action);
+    }
+
+    /** Returns "the store", or a text such as "cluster db". */
+    final String owner() {
+        return store ? "the store" : "cluster " + cluster;
+    }
+
     @Override
     ObjectNode body() {
         return Json.object().put("target", target).put("epoch", epoch).put("reason", reason);
@@ -37,11 +56,11 @@ abstract class PromotionCommand extends StartCommand {
 
     @Override
     final Work work(JsonNode response) {
-        return Work.ofFailover(session.api(), response);
+        return store ? Work.ofStoreFailover(session.api(), response) : Work.ofFailover(session.api(), response);
     }
 
     @Override
     final JsonNode preview(JsonNode response) {
-        return select(response, "durability", "durabilityRisks", "activeFailover", "scheduled");
+        return select(response, "durability", "durabilityRisks", "activeFailover", "scheduled", "problems");
     }
 }

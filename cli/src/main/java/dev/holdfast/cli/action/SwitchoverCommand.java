@@ -2,7 +2,6 @@ package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.exit.CommandException;
-import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.Session;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ public final class SwitchoverCommand extends PromotionCommand {
 
     @Override
     ApiPath path() {
-        return ResourceKind.CLUSTER.path(cluster, "switchover");
+        return pathOf("switchover");
     }
 
     @Override
@@ -42,7 +41,7 @@ public final class SwitchoverCommand extends PromotionCommand {
 
     @Override
     String subject() {
-        return "a switchover of cluster " + cluster + (at == null ? "" : " at " + at);
+        return "a switchover of " + owner() + (at == null ? "" : " at " + at);
     }
 
     @Override

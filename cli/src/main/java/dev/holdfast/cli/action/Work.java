@@ -47,6 +47,14 @@ record Work(String command, Supplier<JsonNode> poll, Function<JsonNode, Progress
         return new Work("holdfast wait " + kind.singular() + " " + id, () -> api.get(kind.path(id)), interpret);
     }
 
+    /** Returns the replacement of the store's primary that the request with this response started. */
+    static Work ofStoreFailover(ApiClient api, JsonNode accepted) {
+        return new Work(
+                "holdfast store",
+                () -> api.get(ApiPath.of("store")),
+                store -> Progress.ofStoreFailover(accepted, store));
+    }
+
     static Work ofFailback(ApiClient api, String evacuation) {
         return new Work(
                 "holdfast get evacuation " + evacuation,

@@ -23,6 +23,7 @@ public record LocalQuickstart(Path directory) {
      */
     public static List<LocalQuickstart> findRunning(Path home) {
         return Stream.of(".holdfast", ".holdfast-regions-1", ".holdfast-regions-2")
+                .flatMap(name -> Stream.of(name, name + "-ha-store"))
                 .map(name -> new LocalQuickstart(home.resolve(name)))
                 .filter(LocalQuickstart::isRunning)
                 .toList();
