@@ -50,6 +50,9 @@ public final class Quickstart {
     @Option(names = "--no-database")
     private boolean noDatabase;
 
+    @Option(names = "--ha-store")
+    private boolean haStore;
+
     @Option(names = "--no-caches")
     private boolean noCaches;
 
@@ -87,7 +90,7 @@ public final class Quickstart {
         try {
             new CommandLine(this).parseArgs(arguments);
             ports = new Ports(portOffset);
-            layout = new Layout(regions == null ? 1 : regions, !noDatabase, regions == null);
+            layout = new Layout(regions == null ? 1 : regions, !noDatabase, regions == null, haStore);
         } catch (ParameterException | IllegalArgumentException e) {
             System.err.println("quickstart: " + e.getMessage() + " (see ./quickstart --help)");
             return EXIT_USAGE;
@@ -113,9 +116,8 @@ public final class Quickstart {
         Path home = Path.of(Objects.requireNonNull(
                 System.getProperty(HOME_PROPERTY), "start the quickstart with the ./quickstart script"));
         ProgressPrinter progress = new ProgressPrinter(System.err, System::nanoTime);
-        String defaultDirectory = layout.compact() ? ".holdfast" : ".holdfast-regions-" + layout.regions();
-        DataDirectory data =
-                DataDirectory.open(Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(defaultDirectory)));
+        DataDirectory data = DataDirectory.open(
+                Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(layout.defaultDirectory())));
         OrphanedProcesses.stop(data, progress::print);
         Optional<String> busy = PortCheck.findBusy(ports);
         if (busy.isPresent()) {

@@ -9,6 +9,7 @@ import dev.holdfast.quickstart.database.DatabaseCluster;
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.database.LedgerProcess;
 import dev.holdfast.quickstart.database.SqlCommand;
+import dev.holdfast.quickstart.database.StoreCluster;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.postgres.EmbeddedStore;
@@ -31,6 +32,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -105,15 +107,12 @@ final class QuickstartStack {
     void start(boolean useCaches) throws IOException, InterruptedException, SQLException, ProcessFailedException {
         Files.deleteIfExists(data.file(CONTROL_URL_FILE)); // Left by a launcher that was killed.
         progress.print("preparing PostgreSQL in " + data.root());
-        EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
-        start(List.of(store.processDefinition()));
-        awaitReady(List.of(EmbeddedStore.PROCESS));
-        store.createDatabase();
+        Path binDir = EmbeddedStore.prepareBinaries(data);
+        Map<String, String> storeEnvironment = startStore();
 
         Path jar = Services.jar(home, Services.LAUNCHER);
         AotCaches caches = new AotCaches(home, data, supervisor, progress::print);
-        Services definitions =
-                new Services(data, secrets, ports, layout, store.environment(), client, caches, store.binDir());
+        Services definitions = new Services(data, secrets, ports, layout, storeEnvironment, client, caches, binDir);
         List<ProcessDefinition> services;
         if (layout.compact()) {
             compactRuntime = CompactRuntime.prepare(home, data, useCaches);
@@ -137,6 +136,10 @@ final class QuickstartStack {
         restartHookServer =
                 new RestartHookServer(ports.restartHook(), hookToken, jar, layout, supervisor, progress::print);
         ControlApiClient api = controlApi();
+        if (layout.haStore()) {
+            progress.print("waiting for the store to have a primary with standbys");
+            api.await("/api/v1/store", store -> store.path("problems").isEmpty(), TRAFFIC_TIMEOUT, nanoClock);
+        }
         DatabaseCluster database = databaseCluster();
         if (layout.isMultiRegion()) {
             startRegions(api, database, jar);
@@ -151,6 +154,21 @@ final class QuickstartStack {
         }
         OwnerOnlyFile.write(data.file(CONTROL_URL_FILE), controlUrl() + System.lineSeparator());
         progress.print("ready");
+    }
+
+    /** Returns the store's environment variables. The nodes of a highly available store start with the services. */
+    private Map<String, String> startStore()
+            throws IOException, InterruptedException, SQLException, ProcessFailedException {
+        if (layout.haStore()) {
+            start(List.of(StoreCluster.etcd(data, ports, client)));
+            awaitReady(List.of(StoreCluster.ETCD));
+            return EmbeddedStore.environment(StoreCluster.url(ports), secrets);
+        }
+        EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
+        start(List.of(store.processDefinition()));
+        awaitReady(List.of(EmbeddedStore.PROCESS));
+        store.createDatabase();
+        return store.environment();
     }
 
     private ControlApiClient controlApi() throws IOException {
@@ -235,7 +253,8 @@ final class QuickstartStack {
                 layout.regionNames().stream().map(Layout::hostName).toList(),
                 SampleNodes.names(),
                 DatabaseNodes.names(),
-                List.of(EmbeddedStore.PROCESS)));
+                StoreCluster.names(),
+                List.of(EmbeddedStore.PROCESS, StoreCluster.ETCD)));
         supervisor.close();
         Files.deleteIfExists(data.file(CONTROL_URL_FILE));
         data.close();

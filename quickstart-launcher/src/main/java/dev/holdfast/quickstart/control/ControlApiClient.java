@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,6 +56,23 @@ public final class ControlApiClient {
             return Optional.empty();
         }
         return Optional.of(JSON.readTree(requireSuccess("GET " + path, response).body()));
+    }
+
+    /**
+     * Polls the resource until it exists and meets the condition.
+     *
+     * @throws IOException on timeout, with the last response
+     */
+    public void await(String path, Predicate<JsonNode> condition, Duration timeout, LongSupplier nanoClock)
+            throws IOException, InterruptedException {
+        long deadline = nanoClock.getAsLong() + timeout.toNanos();
+        for (Optional<JsonNode> last = get(path); last.filter(condition).isEmpty(); last = get(path)) {
+            if (nanoClock.getAsLong() - deadline > 0) {
+                throw new IOException("timed out waiting for " + path + ": "
+                        + last.map(JsonNode::toString).orElse("not found"));
+            }
+            new CountDownLatch(1).await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Creates or replaces the resource. With {@code version}, succeeds only if that is the current version. */

@@ -28,11 +28,19 @@ public final class DatabaseNodes {
     /** Returns the settings of an agent that runs the {@code postgres} and {@code initdb} in {@code binDir}. */
     public static Map<String, Object> settings(
             int number, DataDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
-        String node = Layout.databaseNode(number);
+        Map<String, Object> settings = commonSettings(DatabaseCluster.ID, Layout.databaseNode(number), data, binDir);
+        settings.put("server.port", ports.agent(number));
+        settings.put("holdfast.agent.postgres.port", ports.database(number));
+        settings.put("holdfast.agent.postgres.password", secrets.get(Secrets.DATABASE));
+        return settings;
+    }
+
+    /** Returns an agent's settings without its ports and password, in a mutable map. */
+    static Map<String, Object> commonSettings(String cluster, String node, DataDirectory data, Path binDir)
+            throws IOException {
         Path directory = data.subdirectory(node);
         Map<String, Object> settings = new HashMap<>();
-        settings.put("server.port", ports.agent(number));
-        settings.put("holdfast.agent.cluster", DatabaseCluster.ID);
+        settings.put("holdfast.agent.cluster", cluster);
         settings.put("holdfast.agent.node", node);
         settings.put(
                 "holdfast.agent.state-directory", directory.resolve("agent").toString());
@@ -41,7 +49,6 @@ public final class DatabaseNodes {
                 "holdfast.agent.postgres.data-directory",
                 directory.resolve("data").toString());
         settings.put("holdfast.agent.postgres.bin-dir", binDir.toString());
-        settings.put("holdfast.agent.postgres.port", ports.database(number));
         settings.put("holdfast.agent.postgres.listen-addresses", "127.0.0.1");
         settings.put("holdfast.agent.postgres.replication-networks", List.of("127.0.0.1/32"));
         settings.put("holdfast.agent.postgres.parameters.unix_socket_directories", "");
@@ -49,7 +56,6 @@ public final class DatabaseNodes {
         // Backups then work the same whether or not pgBackRest is installed.
         settings.put("holdfast.agent.backup.pgbackrest", "");
         settings.put("holdfast.agent.postgres.username", USER);
-        settings.put("holdfast.agent.postgres.password", secrets.get(Secrets.DATABASE));
         return settings;
     }
 }

@@ -14,6 +14,7 @@ public record Ports(int offset) {
     public static final int SAMPLE_NODES = 4;
 
     public static final int DATABASE_NODES = 3;
+    public static final int STORE_NODES = 3;
 
     /** The number of regions in the multi-region topology. */
     public static final int REGIONS = 2;
@@ -74,6 +75,24 @@ public record Ports(int offset) {
         return 9432 + offset;
     }
 
+    /** Returns the agent port of a node of the highly available store. */
+    public int storeAgent(int number) {
+        return 9420 + number + offset;
+    }
+
+    /** Returns the PostgreSQL port of a node of the highly available store. */
+    public int storeServer(int number) {
+        return 9460 + number + offset;
+    }
+
+    public int etcd() {
+        return 9479 + offset;
+    }
+
+    public int etcdPeer() {
+        return 9480 + offset;
+    }
+
     public int node(int number) {
         return 8080 + number + offset;
     }
@@ -129,6 +148,13 @@ public record Ports(int offset) {
             required.add(new RequiredPort(host(number), "the host of region " + number));
             required.add(new RequiredPort(firstInstance(number), "the first instance in region " + number));
         }
+        for (int number = 1; number <= STORE_NODES; number++) {
+            required.add(new RequiredPort(storeAgent(number), "the agent of the store node store-" + number));
+            required.add(
+                    new RequiredPort(storeServer(number), "the PostgreSQL server of the store node store-" + number));
+        }
+        required.add(new RequiredPort(etcd(), "etcd"));
+        required.add(new RequiredPort(etcdPeer(), "the peer port of etcd"));
         required.add(new RequiredPort(restartHook(), "the restart hook of the sample nodes"));
         return List.copyOf(required);
     }

@@ -60,12 +60,21 @@ public final class EmbeddedStore {
     /** Unpacks the binaries and initializes the data directory, unless an earlier start has done so. */
     public static EmbeddedStore prepare(DataDirectory data, Secrets secrets, int port, ProcessSupervisor supervisor)
             throws IOException, InterruptedException, ProcessFailedException {
-        PostgresBinaries binaries = PostgresBinaries.unpack(data.file("postgres-" + MAJOR_VERSION + "-programs"));
+        PostgresBinaries binaries = unpack(data);
         EmbeddedStore store = new EmbeddedStore(data, secrets, port, binaries, UnprivilegedUser.commandPrefix());
         if (!Files.exists(store.dataDirectory())) {
             store.initialize(supervisor);
         }
         return store;
+    }
+
+    /** Unpacks only the binaries, and returns their directory. */
+    public static Path prepareBinaries(DataDirectory data) throws IOException {
+        return unpack(data).binDir();
+    }
+
+    private static PostgresBinaries unpack(DataDirectory data) throws IOException {
+        return PostgresBinaries.unpack(data.file("postgres-" + MAJOR_VERSION + "-programs"));
     }
 
     /** Returns the directory with the binaries, for use by other servers. */
@@ -109,9 +118,14 @@ public final class EmbeddedStore {
 
     /** Returns the environment variables with which a service connects to the database. */
     public Map<String, String> environment() throws IOException {
+        return environment("jdbc:postgresql://127.0.0.1:" + port + "/" + DATABASE, secrets);
+    }
+
+    /** Returns the environment variables with which a service connects to the store at this JDBC URL. */
+    public static Map<String, String> environment(String url, Secrets secrets) throws IOException {
         return Map.of(
                 "HOLDFAST_STORE_URL",
-                "jdbc:postgresql://127.0.0.1:" + port + "/" + DATABASE,
+                url,
                 "HOLDFAST_STORE_USERNAME",
                 ROLE,
                 "HOLDFAST_STORE_PASSWORD",

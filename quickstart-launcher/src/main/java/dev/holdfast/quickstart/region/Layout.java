@@ -10,8 +10,9 @@ import java.util.List;
  * @param regions 1 or 2; with 2, each region has its own gateway and host, behind a global gateway
  * @param database whether the PostgreSQL cluster is included
  * @param compact whether this is the default topology: all services in one JVM, one observer and two sample nodes
+ * @param haStore whether the store is a cluster of three nodes, which are located like the observers
  */
-public record Layout(int regions, boolean database, boolean compact) {
+public record Layout(int regions, boolean database, boolean compact, boolean haStore) {
 
     public static final int MAX_REGIONS = 2;
 
@@ -19,6 +20,11 @@ public record Layout(int regions, boolean database, boolean compact) {
         if (regions < 1 || regions > MAX_REGIONS) {
             throw new IllegalArgumentException("--regions must be 1 or 2 (got " + regions + ")");
         }
+    }
+
+    /** Creates a topology whose store is a single server. */
+    public Layout(int regions, boolean database, boolean compact) {
+        this(regions, database, compact, false);
     }
 
     public int observerCount() {
@@ -32,7 +38,12 @@ public record Layout(int regions, boolean database, boolean compact) {
 
     /** The command that starts this topology. */
     public String launchCommand() {
-        return compact ? "./quickstart" : "./quickstart --regions " + regions;
+        return "./quickstart" + (compact ? "" : " --regions " + regions) + (haStore ? " --ha-store" : "");
+    }
+
+    /** The name of the data directory in the repository, unless the user chooses another. */
+    public String defaultDirectory() {
+        return ".holdfast" + (compact ? "" : "-regions-" + regions) + (haStore ? "-ha-store" : "");
     }
 
     public boolean isMultiRegion() {
@@ -70,6 +81,11 @@ public record Layout(int regions, boolean database, boolean compact) {
         return "db-" + number;
     }
 
+    /** Returns the name of a store node and of its agent's process. */
+    public static String storeNode(int number) {
+        return "store-" + number;
+    }
+
     /** Returns the process name of an observer. */
     public static String healthProcess(int observer) {
         return "health-service-" + observer;
@@ -86,6 +102,9 @@ public record Layout(int regions, boolean database, boolean compact) {
         for (int number = 1; number <= observerCount(); number++) {
             if (locationOfObserver(number).equals(region)) {
                 processes.add(healthProcess(number));
+                if (haStore) {
+                    processes.add(storeNode(number));
+                }
             }
         }
         return List.copyOf(processes);

@@ -3,6 +3,7 @@ package dev.holdfast.quickstart.service;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseNodes;
+import dev.holdfast.quickstart.database.StoreCluster;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
@@ -176,7 +177,11 @@ public final class Services {
             launches.add(controlServiceLaunch(
                     Layout.healthProcess(observer), HEALTH, ports.health(observer), observerProperties(observer)));
         }
-        launches.add(controlServiceLaunch(FAILOVER, FAILOVER, ports.failover(), Map.of()));
+        launches.add(controlServiceLaunch(
+                FAILOVER,
+                FAILOVER,
+                ports.failover(),
+                layout.haStore() ? StoreCluster.controllerSettings(layout, ports) : Map.of()));
         launches.add(gatewayLaunch());
         for (int region = 1; layout.isMultiRegion() && region <= layout.regions(); region++) {
             launches.add(regionalGatewayLaunch(region));
@@ -184,6 +189,11 @@ public final class Services {
         }
         for (int number = 1; layout.database() && number <= Ports.DATABASE_NODES; number++) {
             launches.add(agentLaunch(number));
+        }
+        for (int number = 1; layout.haStore() && number <= Ports.STORE_NODES; number++) {
+            Map<String, Object> settings = StoreCluster.agentSettings(number, data, secrets, ports, postgresBinDir);
+            int port = ports.storeAgent(number);
+            launches.add(new Launch(Layout.storeNode(number), AGENT, port, port, settings));
         }
         return launches;
     }
