@@ -19,6 +19,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.authorization.AuthorizationDecision;
 import org.springframework.security.authorization.AuthorizationManager;
+import org.springframework.security.config.ObjectPostProcessor;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
@@ -28,6 +29,7 @@ import org.springframework.security.oauth2.server.resource.web.authentication.Be
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
+import org.springframework.security.web.header.HeaderWriterFilter;
 
 /** Enables TLS, and requires a bearer token with the scope that {@link RequiredScope} specifies for each request. */
 @Configuration(proxyBeanMethods = false)
@@ -74,7 +76,23 @@ class SecurityConfiguration {
                 .csrf(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable)
+                .headers(headers -> headers.addObjectPostProcessor(new EagerHeaders()))
                 .build();
+    }
+
+    /**
+     * Sets the security headers before the handler runs. Spring Security 7.1.2 otherwise sets them afterward, while the
+     * thread of an event stream may be sending the same response, which then has a malformed header.
+     *
+     * @see <a href="https://github.com/spring-projects/spring-security/issues/15510">Spring Security 15510</a>
+     */
+    private static final class EagerHeaders implements ObjectPostProcessor<HeaderWriterFilter> {
+
+        @Override
+        public <F extends HeaderWriterFilter> F postProcess(F filter) {
+            filter.setShouldWriteHeadersEagerly(true);
+            return filter;
+        }
     }
 
     private static AuthorizationManager<RequestAuthorizationContext> byRequiredScope() {

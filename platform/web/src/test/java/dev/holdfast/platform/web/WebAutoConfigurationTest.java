@@ -13,6 +13,7 @@ import dev.holdfast.api.RegionDeclaration;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Retries;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,12 @@ class WebAutoConfigurationTest {
             registry.add(prefix + "sha256", () -> TokenDirectory.sha256(scope + "-token"));
             registry.add(prefix + "scopes", () -> scope);
         }
+    }
+
+    @Test
+    void setsSecurityHeadersBeforeAHandlerCanPassTheResponseToAnotherThread() throws Exception {
+        mvc.perform(get("/api/v1/cache-control").header("Authorization", "Bearer read-token"))
+                .andExpect(content().string("no-cache, no-store, max-age=0, must-revalidate"));
     }
 
     @Test
@@ -196,6 +203,11 @@ class WebAutoConfigurationTest {
         @GetMapping("/api/v1/things/{id}")
         String get(@PathVariable NodeId id) {
             return id.value();
+        }
+
+        @GetMapping("/api/v1/cache-control")
+        String cacheControl(HttpServletResponse response) {
+            return String.valueOf(response.getHeader("Cache-Control"));
         }
 
         @PutMapping("/api/v1/things/{id}")
