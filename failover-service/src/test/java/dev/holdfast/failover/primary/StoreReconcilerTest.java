@@ -110,6 +110,32 @@ class StoreReconcilerTest {
     }
 
     @Test
+    void operatorCanPromoteTheLastNodeAfterTheNewPrimaryFailsToo() {
+        clusters.agent(A).crash();
+        runUntil(() -> first.record().primary().phase() == FailoverPhase.VERIFYING, first);
+        clusters.agent(B).crash();
+        runUntil(() -> first.reconciler.status().observation().verdictOn(B) == HealthStatus.UNHEALTHY);
+        runUntil(() -> first.record().primary().blocked().isPresent(), first);
+
+        first.reconciler.submit(
+                new RequestTemplate(
+                        Optional.empty(),
+                        epoch -> new OperatorRequest.Failover(epoch, "me", Optional.empty(), true, "lost")),
+                write(false));
+        runUntil(
+                () -> first.reconciler
+                        .status()
+                        .observation()
+                        .currentReport(C)
+                        .filter(report -> report.isDetached())
+                        .isPresent(),
+                first);
+        clusters.advanceClock(Duration.ofSeconds(10));
+
+        runUntil(clusters.agent(C)::isPrimary, first);
+    }
+
+    @Test
     void keepsPrimaryWhoseAgentIsUnreachableWhileStandbysStream() {
         clusters.agent(A).unreachable = true;
 

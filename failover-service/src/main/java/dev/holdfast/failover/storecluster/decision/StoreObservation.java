@@ -7,7 +7,6 @@ import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.PrimaryRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +47,7 @@ public record StoreObservation(Instant now, List<Member> members, Map<NodeId, Ag
 
     /**
      * Returns whether this replica reaches enough agents to decide: that of the primary, or a majority. The last node
-     * suffices if an operator has allowed data loss.
+     * suffices during a failover, which must end before an operator can force another.
      */
     public boolean canDecide(PrimaryRecord record) {
         long reachable = members.stream()
@@ -57,9 +56,8 @@ public record StoreObservation(Instant now, List<Member> members, Map<NodeId, Ag
         return isMajority(reachable)
                 || currentReport(record.primaryState().primary()).isPresent()
                 || (reachable > 0
-                        && record.activeFailover()
-                                .flatMap(ActiveFailover::allowDataLoss)
-                                .isPresent());
+                        && record.activeFailover().isPresent()
+                        && record.blocked().isEmpty());
     }
 
     /**
