@@ -44,11 +44,15 @@ final class PrimaryDataSource extends AbstractDataSource implements AutoCloseabl
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Every role can see the rows of pg_stat_replication, although most of their columns are null. */
+    /**
+     * A standby must have caught up, because a restarted primary shows commits that it has not replicated. A role without
+     * pg_read_all_stats sees the rows of pg_stat_replication with null columns, so any standby counts for it.
+     */
     private static final String FIND_OBSTACLE = """
             SELECT CASE
                 WHEN current_setting('transaction_read_only')::boolean THEN 'is read-only'
-                WHEN current_setting('synchronous_standby_names') <> '' AND NOT EXISTS (SELECT FROM pg_stat_replication)
+                WHEN current_setting('synchronous_standby_names') <> '' AND NOT EXISTS (
+                        SELECT FROM pg_stat_replication WHERE (state = 'streaming' AND sync_priority > 0) IS NOT FALSE)
                     THEN 'has no standby to acknowledge commits'
             END""";
 
