@@ -91,6 +91,10 @@
   {{- range $index, $node := .nodes }}
     {{- include "holdfast.validateLocality" (list $ (printf "store.nodes[%d]" $index) $node) }}
   {{- end }}
+  {{- /* Only an external store has this variable. */}}
+  {{- if and .highlyAvailable (lookup "apps/v1" "Deployment" $.Release.Namespace (print $fullname "-failover") | toJson | contains "HOLDFAST_STORE_USERNAME") }}
+    {{- fail (printf "store.highlyAvailable does not move the data of the external store; export a control-plane snapshot and delete the Deployment %s-failover first (see docs/guides/highly-available-store.md)" $fullname) }}
+  {{- end }}
   {{- $other := print $fullname (empty .highlyAvailable | ternary "-store-ha" "-store") }}
   {{- if and (not .external.url) (lookup "apps/v1" "StatefulSet" $.Release.Namespace $other) }}
     {{- fail (printf "changing store.highlyAvailable does not move the data; export a control-plane snapshot and delete the StatefulSet %s first (see docs/guides/highly-available-store.md)" $other) }}
