@@ -1925,7 +1925,7 @@ paths:
       tags:
       - "Failover"
       summary: "Get failover readiness"
-      description: "Queries every agent and reports whether a failover would succeed now, and what could be lost."
+      description: "Queries every agent and reports whether a failover would succeed now, what could be lost, and what the loss of each region and zone would do."
       operationId: "getFailoverReadiness"
       parameters:
       - name: "id"
@@ -8942,6 +8942,13 @@ components:
           - "WAIT"
           - "DEGRADE"
           description: "What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a standby has caught up. Defaults to `WAIT`."
+        failureDomain:
+          type: "string"
+          enum:
+          - "NODE"
+          - "ZONE"
+          - "REGION"
+          description: "Largest unit whose loss the cluster must survive. With `ZONE` or `REGION`, which require `QUORUM` durability, synchronous standbys are chosen outside that of the primary while one is connected. Defaults to `NODE`."
     FailoverPolicyFlapping:
       type: "object"
       properties:
@@ -9034,6 +9041,11 @@ components:
           items:
             $ref: "#/components/schemas/FailoverReadinessCondition"
           description: "Blocking conditions, followed by warnings."
+        failureDomains:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/SiteLoss"
+          description: "Effect of losing each region and zone that has a node of the cluster, an observer or a store node."
     FailoverReadinessCondition:
       type: "object"
       properties:
@@ -9054,6 +9066,8 @@ components:
           - "STANDBY_MISCONFIGURED"
           - "PRIMARY_MISCONFIGURED"
           - "DURABILITY_WEAKENED"
+          - "FAILURE_DOMAIN_DEGRADED"
+          - "FAILURE_DOMAIN_AT_RISK"
           - "STORAGE_STALLED"
           - "STANDBY_UNAVAILABLE"
           - "REJOIN_FAILING"
@@ -12754,6 +12768,58 @@ components:
       required:
       - "duration"
       - "reason"
+    SiteLoss:
+      type: "object"
+      properties:
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Zone ID. Absent for the whole region."
+        nodes:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Nodes of the cluster that would be lost."
+        writes:
+          type: "string"
+          enum:
+          - "CONTINUE"
+          - "RESUME"
+          - "BLOCKED"
+          - "UNKNOWN"
+          description: "Whether writes would `CONTINUE`, `RESUME` automatically or be `BLOCKED`. `UNKNOWN` while there is no running primary. Assumes that the observers and the store remain available unless they are `LOST`."
+        dataLoss:
+          type: "string"
+          enum:
+          - "NONE"
+          - "POSSIBLE"
+          - "UNKNOWN"
+          description: "Whether acknowledged writes could be missing from the remaining nodes."
+        observers:
+          type: "string"
+          enum:
+          - "AVAILABLE"
+          - "LOST"
+          - "UNKNOWN"
+          description: "Whether a majority of the observers would remain. `UNKNOWN` if their locations are not precise enough."
+        store:
+          type: "string"
+          enum:
+          - "AVAILABLE"
+          - "LOST"
+          - "UNKNOWN"
+          description: "Whether two store nodes would remain. `UNKNOWN` for an external store or a single server."
+        summary:
+          type: "string"
+          description: "Human-readable effect on writes, with its reason or assumptions."
     SnapshotImportView:
       type: "object"
       properties:

@@ -528,6 +528,9 @@ FailoverPolicy:
   onStandbyLoss: >-
     What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a
     standby has caught up. Defaults to `WAIT`.
+  failureDomain: >-
+    Largest unit whose loss the cluster must survive. With `ZONE` or `REGION`, which require `QUORUM` durability,
+    synchronous standbys are chosen outside that of the primary while one is connected. Defaults to `NODE`.
 
 FailoverPolicyFlapping:
   limit: Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`.
@@ -555,6 +558,7 @@ FailoverReadiness:
   candidate: Standby that would most likely be promoted. Absent if there is none.
   summary: Human-readable result.
   conditions: Blocking conditions, followed by warnings.
+  failureDomains: Effect of losing each region and zone that has a node of the cluster, an observer or a store node.
 
 FailoverReadinessCondition:
   type: Kind of condition.
@@ -1455,6 +1459,18 @@ ServerRestartRequest:
   healthyTimeout: >-
     Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`).
 
+SiteLoss:
+  region: Region ID.
+  zone: Zone ID. Absent for the whole region.
+  nodes: Nodes of the cluster that would be lost.
+  writes: >-
+    Whether writes would `CONTINUE`, `RESUME` automatically or be `BLOCKED`. `UNKNOWN` while there is no running primary.
+    Assumes that the observers and the store remain available unless they are `LOST`.
+  dataLoss: Whether acknowledged writes could be missing from the remaining nodes.
+  observers: Whether a majority of the observers would remain. `UNKNOWN` if their locations are not precise enough.
+  store: Whether two store nodes would remain. `UNKNOWN` for an external store or a single server.
+  summary: Human-readable effect on writes, with its reason or assumptions.
+
 SnapshotImportView:
   snapshotRevision: Revision at which the snapshot was exported.
   exportedAt: Time of the export.
@@ -1695,6 +1711,7 @@ StoreView:
 StoreViewStoreNodeView:
   id: Node ID.
   region: Configured region.
+  zone: Configured zone.
   state: State of the server, such as `RUNNING`, or `UNREACHABLE` if its agent does not respond.
   role: Role of a running server.
   upstream: Node from which a standby streams.

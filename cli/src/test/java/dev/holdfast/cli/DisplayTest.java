@@ -158,6 +158,19 @@ class DisplayTest {
     }
 
     @Test
+    void describeShowsFailureDomainsAsTable() {
+        cli.on("GET /clusters/db", "{'id': 'db', 'declaration': {'postgresql': {}}}")
+                .on(
+                        "GET /clusters/db/readiness",
+                        "{'failureDomains': [{'region': 'eu', 'nodes': ['a'], 'writes': 'BLOCKED'}]}")
+                .on("GET /journal?cluster=db&limit=10", "{'items': []}");
+
+        assertThat(cli.run("describe cluster db").assertExit(ExitCode.OK).out())
+                .containsOnlyOnce("failureDomains:")
+                .containsPattern("eu[ -]+BLOCKED");
+    }
+
+    @Test
     void eventsAreShownOldestFirst() {
         cli.on(
                 "GET /journal?node=n&type=A&type=B&from=2026-03-01T11%3A00%3A00Z&limit=1000",

@@ -23,6 +23,8 @@ const TONES = {
     "INCONCLUSIVE",
     "UNDECIDED",
     "WARNING",
+    "POSSIBLE",
+    "LOST",
   ],
   danger: ["BLOCKED", "NOT_READY", "FAILED", "HALTED", "MISSED", "CONSISTENCY_CHECK_FAILED", "DIFFERENT", "CRITICAL"],
 };

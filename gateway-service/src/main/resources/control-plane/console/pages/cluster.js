@@ -4,7 +4,18 @@ import { lineChart } from "../components/chart.js";
 import { failoverTable, phaseBar } from "../components/failovers.js";
 import { nodesCard } from "../components/node-table.js";
 import { primaryNotices, spareNotices } from "../components/notices.js";
-import { card, empty, heading, link, loaded, note, notice, spinner, stateBadge } from "../components/widgets.js";
+import {
+  card,
+  empty,
+  heading,
+  link,
+  loaded,
+  note,
+  notice,
+  spinner,
+  stateBadge,
+  table,
+} from "../components/widgets.js";
 import { formatBytes, formatNumber, formatSeconds, plural } from "../format.js";
 import { recordSample, SAMPLE_INTERVAL_MS, samples } from "../history.js";
 import { html, nothing } from "../libraries.js";
@@ -34,6 +45,7 @@ export function clusterPage({ id, status, parameters }) {
     ${primary && card("Primary", primarySummary(cluster), actionButtons(primaryActions(cluster)))}
     ${isPostgres ? nothing : card("Traffic", trafficCharts(id))}
     ${nodesCard(cluster, parameters, isPostgres ? standbys(cluster) : undefined)}
+    ${isPostgres && primary.phase === "STEADY" ? failureDomains(cluster) : nothing}
     ${isPostgres ? card("Replication and connections", databaseCharts(cluster)) : nothing}
     ${primary || spares ? recentFailovers(cluster) : nothing}
   `;
@@ -75,6 +87,23 @@ function readiness(id, epoch) {
     <p class=${conditions.length > 0 ? "mb-2" : "mb-0"}>${stateBadge(data.status)} ${data.summary}</p>
     ${conditions.map(({ blocking, reason, remedy }) => notice(blocking ? "danger" : "warning", `${reason}. ${remedy}`))}
   `;
+}
+
+function failureDomains({ id, primary }) {
+  const { data, error } = query(`/clusters/${id}/readiness`, { version: primary.epoch });
+  if (error || !data?.failureDomains) {
+    return nothing;
+  }
+  const name = ({ region, zone }) => (zone ? `Zone ${region}/${zone}` : `Region ${region}`);
+  const columns = {
+    "Loss of": name,
+    Writes: (loss) => stateBadge(loss.writes),
+    "Data loss": (loss) => stateBadge(loss.dataLoss),
+    Observers: (loss) => stateBadge(loss.observers),
+    Store: (loss) => stateBadge(loss.store),
+    Outcome: (loss) => loss.summary,
+  };
+  return card("Failure domains", table("Failure domains", data.failureDomains, columns, { key: name }));
 }
 
 function standbys({ id, primary }) {

@@ -99,6 +99,12 @@ public final class DescribeCommand implements Runnable {
             fields.withObjectProperty("declaration").remove(List.of("id", "nodes"));
             fields.withObjectProperty("backups").remove(List.of("cluster", "backups"));
             addTable(tables, "nodes", ResourceKind.NODE.columns(), resource.path("nodes"));
+            fields.withObjectProperty("failoverReadiness").remove("failureDomains");
+            addTable(
+                    tables,
+                    "failureDomains",
+                    Column.parse("region zone writes dataLoss observers store summary"),
+                    resource.at("/failoverReadiness/failureDomains"));
         }
         addTable(tables, "events", Column.parse("TIME=at type message"), resource.path("events"));
         tables.addFirst(Description.of(fields));

@@ -119,8 +119,8 @@ public record PrimaryDecisionInput(
     /** Returns the members. A node that is out of service remains a standby but is not a candidate. */
     List<Member> members() {
         return cluster.nodes().stream()
-                .map(node ->
-                        new Member(node.id(), node.region(), node.failover().priority(), isIneligible(node)))
+                .map(node -> new Member(
+                        node.id(), node.region(), node.zone(), node.failover().priority(), isIneligible(node)))
                 .toList();
     }
 

@@ -158,6 +158,15 @@ public sealed interface BootstrapDecision {
             Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
         Set<NodeId> standbys = new HashSet<>(members.stream().map(Member::id).toList());
         standbys.remove(primary.node());
+        members.stream()
+                .filter(member -> member.id().equals(primary.node()))
+                .findFirst()
+                .flatMap(member -> policy.failureDomain().siteOf(member.region(), member.zone()))
+                .filter(site -> !members.stream().allMatch(member -> member.isIn(site)))
+                .ifPresent(site -> members.stream()
+                        .filter(member -> member.isIn(site))
+                        .map(Member::id)
+                        .forEach(standbys::remove));
         int required = Math.min(policy.synchronousStandbys(), standbys.size());
         boolean waiting = policy.durability() == FailoverPolicy.Durability.QUORUM && required > 0;
         PrimaryRecord record = PrimaryRecord.initial(

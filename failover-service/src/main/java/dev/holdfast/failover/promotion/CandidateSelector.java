@@ -62,7 +62,7 @@ record CandidateSelector(FailoverConditions conditions) {
     Optional<Rejection> rejection() {
         List<NodeId> eligible = eligibleUpToDateStandbys();
         if (!eligible.isEmpty()) {
-            return lagRejection(eligible);
+            return lagRejection(eligible).or(this::undetachedStandbyRejection);
         }
         if (requiredLsn().isEmpty()) {
             if (conditions.reliesOnLease() && !conditions.isOldPrimaryUnableToCommit()) {
@@ -102,6 +102,42 @@ record CandidateSelector(FailoverConditions conditions) {
                                 .currentCatchUp()
                                 .map(catchUp -> "; " + StandbyCatchUp.describe(catchUp))
                                 .orElse(""));
+    }
+
+    /**
+     * Returns the potential standbys whose WAL the candidate should have. They are close to the primary, and so often
+     * ahead of the quorum. One that is ahead of the new primary must be rewound, while commits may be waiting for it.
+     * Safety does not depend on them, so they are considered only for a quarter of the fence timeout.
+     */
+    private Stream<AgentReport> awaitedStandbys() {
+        if (conditions.isSwitchover()
+                || conditions.hasPhaseLasted(
+                        conditions.policy().timing().fence().dividedBy(4))) {
+            return Stream.empty();
+        }
+        return conditions.readyStandbys().stream()
+                .filter(conditions.primaryState().potentialStandbys()::contains)
+                .flatMap(node -> conditions.latestReport(node).stream())
+                .filter(report -> !report.freshness().overdue()
+                        && conditions.primaryState().isOnHistory(report.position()));
+    }
+
+    private Optional<Rejection> undetachedStandbyRejection() {
+        return awaitedStandbys()
+                .filter(report -> !conditions.isDetached(report))
+                .findFirst()
+                .flatMap(report -> rejection(
+                        Rejection.Code.CANDIDATE_BEHIND,
+                        report.node() + " has not detached yet, and may have more WAL than the candidate"));
+    }
+
+    private Lsn includingAwaitedStandbys(Lsn acknowledged) {
+        return awaitedStandbys()
+                .filter(conditions::isDetached)
+                .map(report -> report.position().flushed())
+                .filter(acknowledged::isBefore)
+                .max(Comparator.naturalOrder())
+                .orElse(acknowledged);
     }
 
     /** In async durability, returns why no reachable standby could be promoted after the primary is stopped. */
@@ -166,10 +202,12 @@ record CandidateSelector(FailoverConditions conditions) {
                 .toList();
     }
 
-    /** Returns the lowest LSN that provably covers every acknowledged write; empty if no proof is available. */
+    /** Returns the LSN that a candidate needs, which covers every acknowledged write; empty if there is no proof. */
     private Optional<Lsn> requiredLsn() {
         Map<NodeId, WalPosition> detached = conditions.detachedPositions();
-        Optional<Lsn> acknowledged = isQuorumDetached(detached) ? acknowledgedUpTo(detached) : Optional.empty();
+        Optional<Lsn> acknowledged = isQuorumDetached(detached)
+                ? acknowledgedUpTo(detached).map(this::includingAwaitedStandbys)
+                : Optional.empty();
         Optional<Lsn> end = conditions.primaryFinalPosition().map(WalPosition::flushed);
         Optional<Lsn> proven = conditions.currentCatchUp().map(ActiveFailover.CatchingUp::end);
         return Stream.of(acknowledged, end, proven).flatMap(Optional::stream).min(Comparator.naturalOrder());

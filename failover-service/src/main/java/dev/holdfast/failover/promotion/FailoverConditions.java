@@ -10,6 +10,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.policy.FailoverPolicy.OnCrash;
+import dev.holdfast.model.policy.Site;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -90,6 +91,37 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .map(Member::id)
                 .filter(node -> !node.equals(primary()))
                 .toList();
+    }
+
+    /** Returns the primary's zone or region, if the cluster must survive its loss. */
+    Optional<Site> primaryDomain() {
+        return member(primary()).flatMap(member -> policy().failureDomain().siteOf(member.region(), member.zone()));
+    }
+
+    /** Returns the nodes in the primary's failure domain; none if the domain is {@code NODE}. */
+    List<NodeId> nodesInPrimaryDomain() {
+        return primaryDomain().map(this::nodesIn).orElse(List.of());
+    }
+
+    List<NodeId> nodesIn(Site site) {
+        return snapshot.members().stream()
+                .filter(member -> member.isIn(site))
+                .map(Member::id)
+                .toList();
+    }
+
+    /** Returns whether every acknowledged write is guaranteed to be on a standby outside the site. */
+    boolean isGuaranteedOutside(Site site) {
+        SyncQuorum guaranteed = primaryState().guaranteed();
+        long outside = snapshot.members().stream()
+                .filter(member -> !member.isIn(site) && guaranteed.standbys().contains(member.id()))
+                .count();
+        return outside >= guaranteed.standbysToDetach();
+    }
+
+    /** Returns the primary's failure domain if acknowledged writes may exist only there. */
+    Optional<Site> degradedDomain() {
+        return primaryDomain().filter(site -> !isGuaranteedOutside(site));
     }
 
     Optional<AgentReport> latestReport(NodeId node) {
@@ -309,16 +341,18 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /**
-     * Returns the standbys that count in a failover, normally the guaranteed quorum. All standbys count if there is no
-     * guarantee or data loss is allowed. They also do in a failover if no quorum standby is eligible, because another
-     * standby can catch up from the quorum.
+     * Returns the standbys that count in a failover, normally the guaranteed quorum and the potential standbys. All
+     * standbys count if there is no guarantee or data loss is allowed. They also do in a failover if no quorum standby
+     * is eligible, because another standby can catch up from the quorum.
      */
     Set<NodeId> standbysToDetach() {
         Set<NodeId> guaranteed = primaryState().guaranteed().standbys();
         boolean switchingOver = failoverInFencing().isPresent() && isSwitchover();
         boolean needsAnother =
                 !guaranteed.isEmpty() && !switchingOver && guaranteed.stream().noneMatch(this::isEligible);
-        return lacksQuorumGuarantee() || isDataLossAllowed() || needsAnother ? Set.copyOf(otherNodes()) : guaranteed;
+        return lacksQuorumGuarantee() || isDataLossAllowed() || needsAnother
+                ? Set.copyOf(otherNodes())
+                : primaryState().guaranteedAndPotentialStandbys();
     }
 
     /**

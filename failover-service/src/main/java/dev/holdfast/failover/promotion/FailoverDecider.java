@@ -5,6 +5,9 @@ import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.model.SiteLoss;
+import dev.holdfast.failover.promotion.model.StorePlacement;
+import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decides what happens to a cluster's primary. It applies the {@link FailoverTransitions} until no guard holds, adjusts the
@@ -88,6 +92,7 @@ public final class FailoverDecider {
         Optional<Rejection> blockedReason = blockedReason(conditions);
         conditions = updateWithinPhase(conditions, before, events);
         if (!conditions.record().equals(before)) {
+            failureDomainEvent(conditions.with(before), conditions).ifPresent(events::add);
             FencingToken token = conditions.record().fencingToken();
             conditions = conditions.with(conditions
                     .record()
@@ -114,6 +119,17 @@ public final class FailoverDecider {
         return new ReadinessAssessment(new FailoverConditions(snapshot, rules)).assess();
     }
 
+    /**
+     * Returns the effect of losing each region and zone that has a node of the cluster, an observer or a store node.
+     *
+     * @param store empty if the placement of the store is unknown
+     */
+    public List<SiteLoss> siteLosses(
+            FailoverSnapshot snapshot, List<Observer> observers, Optional<StorePlacement> store) {
+        return new SiteLossAssessment(new FailoverConditions(snapshot, rules))
+                .assessAll(new ObserverPlacement(observers), store);
+    }
+
     /** Returns warnings for the caller of an accepted request. */
     public List<String> warnings(FailoverSnapshot snapshot) {
         FailoverConditions conditions = new FailoverConditions(snapshot, rules);
@@ -135,6 +151,20 @@ public final class FailoverDecider {
                 conditions.primary() + " acknowledges commits without a standby until one has caught up, because "
                         + cause,
                 evidence(conditions.snapshot()));
+    }
+
+    /** Reports that the guarantee has stopped or started to cover the loss of the primary's failure domain. */
+    private static Optional<FailoverEvent> failureDomainEvent(FailoverConditions before, FailoverConditions after) {
+        boolean degraded = after.degradedDomain().isPresent();
+        return after.primaryDomain()
+                .filter(_ -> degraded != before.degradedDomain().isPresent())
+                .map(site -> new FailoverEvent(
+                        degraded ? EventType.DURABILITY_DEGRADED : EventType.DURABILITY_RESTORED,
+                        degraded
+                                ? after.primary() + " acknowledges commits within " + site
+                                        + " until a standby outside it has caught up"
+                                : "Every acknowledged write is also on a standby outside " + site,
+                        evidence(after.snapshot())));
     }
 
     private static Optional<FailoverTransition> nextTransition(FailoverConditions conditions) {
@@ -229,7 +259,10 @@ public final class FailoverDecider {
                     events.add(new FailoverEvent(
                             EventType.REPLICATION_CHANGED,
                             "Changed the synchronous quorum: guaranteed " + settings.guaranteed() + ", desired "
-                                    + settings.desired(),
+                                    + settings.desired()
+                                    + (settings.potentialStandbys().isEmpty()
+                                            ? ""
+                                            : ", potential standbys " + new TreeSet<>(settings.potentialStandbys())),
                             evidence(conditions.snapshot())));
                 }
                 record = NodeMaintenancePlanner.completeRestarts(

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Validates, records and completes operator requests to reinitialize or restart individual nodes. The commands are
@@ -101,7 +102,8 @@ final class NodeMaintenancePlanner {
         if (!desired.standbys().contains(node) || !conditions.isFollowingPrimary(node)) {
             return Optional.empty();
         }
-        List<NodeId> remaining = desired.standbys().stream()
+        List<NodeId> remaining = Stream.concat(
+                        desired.standbys().stream(), conditions.primaryState().potentialStandbys().stream())
                 .filter(other -> !other.equals(node) && conditions.isFollowingPrimary(other))
                 .sorted()
                 .toList();

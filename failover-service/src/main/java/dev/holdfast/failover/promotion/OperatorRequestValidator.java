@@ -84,9 +84,9 @@ final class OperatorRequestValidator {
                     "a switchover requires a healthy primary, but " + conditions.primary()
                             + " may have failed; consider a failover instead");
         }
-        Set<NodeId> guaranteed = conditions.primaryState().guaranteed().standbys();
+        Set<NodeId> replicating = conditions.primaryState().guaranteedAndPotentialStandbys();
         List<NodeId> following = conditions.readyStandbys().stream()
-                .filter(node -> conditions.lacksQuorumGuarantee() || guaranteed.contains(node))
+                .filter(node -> conditions.lacksQuorumGuarantee() || replicating.contains(node))
                 .filter(node -> conditions.isEligible(node) && conditions.isFollowingPrimary(node))
                 .toList();
         if (following.isEmpty()) {

@@ -9,6 +9,7 @@ import dev.holdfast.failover.promotion.model.FailoverReadiness.Status;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
+import dev.holdfast.model.policy.Site;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 .members()
                 .forEach(member -> worstCondition(member.id()).ifPresent(findings::add));
         lostSlotConditions(Optional.empty()).forEach(findings::add);
+        addFailureDomainWarnings(findings);
         findings.sort(Comparator.comparing(Condition::type));
 
         boolean blocked = findings.stream().anyMatch(Condition::blocking);
@@ -49,7 +51,8 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 loss,
                 candidate,
                 "If " + conditions.primary() + " failed now, " + outcome + ", and " + describe(loss, candidate) + ".",
-                findings);
+                findings,
+                List.of());
     }
 
     private void addPolicyObstacles(List<Condition> findings) {
@@ -93,7 +96,21 @@ record ReadinessAssessment(FailoverConditions conditions) {
         }
     }
 
-    private boolean wouldWaitForStandby(NodeId candidate) {
+    private void addFailureDomainWarnings(List<Condition> findings) {
+        Optional<Site> degraded = conditions.degradedDomain();
+        if (degraded.isPresent()) {
+            findings.add(clusterCondition(
+                    ConditionType.FAILURE_DOMAIN_DEGRADED,
+                    "Acknowledged writes may exist only in " + degraded.get() + ", because the guaranteed quorum is "
+                            + conditions.primaryState().guaranteed()));
+        } else if (findings.stream().noneMatch(Condition::blocking)) {
+            new SiteLossAssessment(conditions)
+                    .risks()
+                    .forEach(risk -> findings.add(clusterCondition(ConditionType.FAILURE_DOMAIN_AT_RISK, risk)));
+        }
+    }
+
+    boolean wouldWaitForStandby(NodeId candidate) {
         return !conditions.isDeclaredAsync()
                 && !conditions.usesFenceHook()
                 && conditions.policy().onStandbyLoss() == OnStandbyLoss.WAIT
@@ -180,7 +197,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 .orElse(List.of());
     }
 
-    private DataLoss dataLoss() {
+    DataLoss dataLoss() {
         if (conditions.reliesOnLease()) {
             return DataLoss.POSSIBLE;
         }

@@ -70,7 +70,9 @@ record StandbyCatchUp(FailoverConditions conditions) {
         }
         // If data loss is allowed, the standby is promoted at the timeout and must be detached by then.
         boolean mustDetach = conditions.isDataLossAllowed() && hasUsedFenceTimeoutFraction(2);
-        if (mustDetach || current.filter(this::hasCaughtUp).isPresent()) {
+        if (mustDetach
+                || current.filter(catchUp -> hasCaughtUp(catchUp) || hasLostPotentialSource(catchUp))
+                        .isPresent()) {
             return current.map(CatchingUp::withoutSource);
         }
         return current.filter(this::canContinue).or(this::chooseCatchUp).or(() -> current);
@@ -81,6 +83,14 @@ record StandbyCatchUp(FailoverConditions conditions) {
                 .freshReport(current.node())
                 .filter(AgentReport::isConsistentStandby)
                 .filter(report -> !report.position().flushed().isBefore(current.end()))
+                .isPresent();
+    }
+
+    /** The quorum has every acknowledged write without the WAL of a potential standby. */
+    private boolean hasLostPotentialSource(CatchingUp current) {
+        return current.source()
+                .filter(conditions.primaryState().potentialStandbys()::contains)
+                .filter(source -> conditions.freshReport(source).isEmpty())
                 .isPresent();
     }
 

@@ -7,8 +7,10 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Plans the commands of a switchover until its candidate is designated. Writes are blocked from the moment the primary
@@ -146,9 +148,12 @@ record SwitchoverPreparation(FailoverConditions conditions) {
         if (primaryState.highestTimeline() > primaryState.timeline()) {
             return List.of();
         }
+        Set<NodeId> potential = primaryState.potentialStandbys();
+        int needed = primaryState.desired().required() - (potential.contains(candidate) ? 0 : 1);
         return conditions.readyStandbys().stream()
                 .filter(node -> !node.equals(candidate))
-                .skip(Math.max(0, primaryState.desired().required() - 1))
+                .sorted(Comparator.comparing(potential::contains))
+                .skip(Math.max(0, needed))
                 .toList();
     }
 

@@ -10,7 +10,9 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,12 +31,23 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
         if (primary.isEmpty() || primary.get().sender().isEmpty() || !primaryState.confirmed()) {
             return primaryState;
         }
+        Set<NodeId> healthy = healthyStandbys(primary.get().sender().get());
+        PrimaryState next = nextSettings(primary.get(), healthy);
+        // Like the quorum, they are kept if all standbys disconnect, which a failing primary can report last.
+        Set<NodeId> potential = new HashSet<>(healthy.isEmpty() ? primaryState.potentialStandbys() : healthy);
+        potential.retainAll(conditions.nodesInPrimaryDomain());
+        potential.removeAll(next.desired().standbys());
+        return next.withPotentialStandbys(next.desired().guaranteesNothing() ? Set.of() : potential);
+    }
+
+    private PrimaryState nextSettings(AgentReport primary, Set<NodeId> healthy) {
+        PrimaryState primaryState = conditions.primaryState();
         if (!primaryState.guaranteed().equals(primaryState.desired())
-                && conditions.rules().canGuaranteeDesiredQuorum(primaryState, primary.get())) {
+                && conditions.rules().canGuaranteeDesiredQuorum(primaryState, primary)) {
             return primaryState.withSettings(
                     primaryState.desired(), primaryState.desired(), primaryState.desiredSinceStep());
         }
-        SyncQuorum desired = desiredQuorum(primary.get().sender().get());
+        SyncQuorum desired = desiredQuorum(healthy);
         if (desired.equals(primaryState.desired())) {
             return primaryState;
         }
@@ -122,7 +135,7 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
     }
 
     /** Without a connected standby the settings stay and commits wait, unless the policy is to degrade. */
-    private SyncQuorum desiredQuorum(Sender sender) {
+    private SyncQuorum desiredQuorum(Set<NodeId> healthy) {
         boolean hasNoSyncStandbys = conditions.primaryState().desired().guaranteesNothing();
         boolean leased = conditions
                 .primaryState()
@@ -132,9 +145,44 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
         if (conditions.usesFenceHook() || (conditions.isDeclaredAsync() && (leased || hasNoSyncStandbys))) {
             return SyncQuorum.NONE;
         }
+        if (healthy.isEmpty()) {
+            return degradesAutomatically()
+                    ? SyncQuorum.NONE
+                    : conditions.primaryState().desired();
+        }
+        int required = Math.min(conditions.policy().synchronousStandbys(), healthy.size());
+        List<NodeId> local = conditions.nodesInPrimaryDomain();
+        Set<NodeId> standbys = selectStandbys(healthy, local, required);
+        if (required == conditions.policy().synchronousStandbys()) {
+            returningFormerPrimary().filter(node -> !local.contains(node)).ifPresent(standbys::add);
+        }
+        return new SyncQuorum(required, standbys);
+    }
+
+    /**
+     * Selects the standbys outside the primary's failure domain. If they are fewer than {@code required}, local standbys
+     * make up only the difference, so that each commit still leaves the domain. If there are none, all local standbys
+     * are selected.
+     */
+    private Set<NodeId> selectStandbys(Set<NodeId> healthy, List<NodeId> local, int required) {
+        Set<NodeId> selected = new HashSet<>(healthy);
+        local.forEach(selected::remove);
+        Set<NodeId> current = conditions.primaryState().desired().standbys();
+        local.stream()
+                .filter(healthy::contains)
+                .sorted(Comparator.comparing((NodeId node) -> !current.contains(node))
+                        .thenComparing(Comparator.naturalOrder()))
+                .limit(selected.isEmpty() ? local.size() : Math.max(0, required - selected.size()))
+                .forEach(selected::add);
+        return selected;
+    }
+
+    /** Returns the connected standbys that may be in the quorum. */
+    private Set<NodeId> healthyStandbys(Sender sender) {
         Set<NodeId> healthy = new HashSet<>();
         for (NodeId node : conditions.otherNodes()) {
-            boolean isMember = conditions.primaryState().desired().standbys().contains(node);
+            boolean isMember = conditions.primaryState().desired().standbys().contains(node)
+                    || conditions.primaryState().potentialStandbys().contains(node);
             Lsn flushed = sender.flushed().get(node);
             boolean caughtUp = isMember || (flushed != null && !flushed.isBefore(sender.since()));
             if (flushed != null
@@ -144,16 +192,7 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
                 healthy.add(node);
             }
         }
-        if (healthy.isEmpty()) {
-            return degradesAutomatically()
-                    ? SyncQuorum.NONE
-                    : conditions.primaryState().desired();
-        }
-        int required = Math.min(conditions.policy().synchronousStandbys(), healthy.size());
-        if (required == conditions.policy().synchronousStandbys()) {
-            returningFormerPrimary().ifPresent(healthy::add);
-        }
-        return new SyncQuorum(required, healthy);
+        return healthy;
     }
 
     /** Keeps the former primary of a switchover in the quorum, because it returns too soon to justify a change. */

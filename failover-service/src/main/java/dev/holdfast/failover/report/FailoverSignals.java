@@ -75,7 +75,11 @@ public record FailoverSignals(
                 .filter(state -> state.confirmed() && state.guaranteed().guaranteesNothing())
                 .isPresent();
         if (!quorumDeclared || (risks.isEmpty() && !quorumMissing)) {
-            return Optional.empty();
+            return Optional.of(reasons(
+                            condition -> condition.type() == FailoverReadiness.ConditionType.FAILURE_DOMAIN_DEGRADED))
+                    .filter(reason -> !reason.isEmpty())
+                    .map(reason -> "Cluster " + snapshot.cluster().id()
+                            + " would not survive the loss of its primary's failure domain." + reason);
         }
         return Optional.of("No standby of cluster " + snapshot.cluster().id()
                 + " is known to have every acknowledged write." + risks);

@@ -77,6 +77,18 @@ class FailoverApiTest extends FailoverApiTestBase {
     }
 
     @Test
+    void reportsLossOfEachRegionAndZone() throws Exception {
+        awaitSteady();
+        mvc.perform(withScope("read", get(path("/readiness"))))
+                .andExpect(jsonPath("$.status").value("READY"))
+                .andExpect(jsonPath("$.failureDomains[0].region").value("eu"))
+                .andExpect(jsonPath("$.failureDomains[0].zone").doesNotExist())
+                .andExpect(jsonPath("$.failureDomains[1].zone").value("a"))
+                .andExpect(jsonPath("$.failureDomains[1].writes").value("BLOCKED"))
+                .andExpect(jsonPath("$.failureDomains[1].store").value("UNKNOWN"));
+    }
+
+    @Test
     void explainsNextDecision() throws Exception {
         awaitSteady();
         mvc.perform(withScope("read", get(path("/explain"))))

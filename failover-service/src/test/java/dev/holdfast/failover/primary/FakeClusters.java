@@ -201,7 +201,8 @@ final class FakeClusters {
                 POLICY.flapping(),
                 List.of(),
                 new FailoverPolicy.Verification(checks, Duration.ofSeconds(1)),
-                FailoverPolicy.OnStandbyLoss.WAIT);
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.model.id.ZoneId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -228,7 +229,7 @@ class StoreReconcilerTest {
                 Stream.of(A, B, C).collect(Collectors.toMap(node -> node, node -> new Endpoint(node.value(), 1)));
         final StoreAgents agents = new StoreAgents(
                 Stream.of(A, B, C)
-                        .map(node -> new Member(node, new RegionId("eu"), 1, false))
+                        .map(node -> new Member(node, new RegionId("eu"), new ZoneId("a"), 1, false))
                         .toList(),
                 new NodeAddresses(addresses, addresses),
                 new FailoverClients(clusters.agentClients, clusters.web, Runnable::run),

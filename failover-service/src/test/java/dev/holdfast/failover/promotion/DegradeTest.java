@@ -100,7 +100,8 @@ class DegradeTest {
                 old.flapping(),
                 List.of(),
                 old.verification(),
-                FailoverPolicy.OnStandbyLoss.DEGRADE);
+                FailoverPolicy.OnStandbyLoss.DEGRADE,
+                FailoverPolicy.FailureDomain.NODE);
         assertThat(failoverScenario.decide().events())
                 .extracting(FailoverEvent::type)
                 .contains(EventType.DURABILITY_DEGRADED);

@@ -13,6 +13,7 @@ import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.Lsn;
@@ -89,12 +90,12 @@ final class FailoverScenario {
     }
 
     static Member member(NodeId id) {
-        return new Member(id, new RegionId("eu"), 0, false);
+        return new Member(id, new RegionId("eu"), new ZoneId("a"), 0, false);
     }
 
     void setTraits(NodeId id, int priority, boolean nofailover) {
-        members.replaceAll(
-                member -> member.id().equals(id) ? new Member(id, member.region(), priority, nofailover) : member);
+        members.replaceAll(member ->
+                member.id().equals(id) ? new Member(id, member.region(), member.zone(), priority, nofailover) : member);
     }
 
     void reportPrimary(NodeId node, int timeline, long flushLsn, SyncQuorum settings) {

@@ -42,6 +42,7 @@ class ReadinessTest {
                         DataLoss.NONE,
                         Optional.of(C),
                         "If a failed now, c would be promoted, and no acknowledged write would be lost.",
+                        List.of(),
                         List.of()));
     }
 

@@ -149,7 +149,8 @@ public final class PublishedClusterFixture {
                         primaryState.desired(),
                         primaryState.desiredSinceStep(),
                         primaryState.lease(),
-                        primaryState.downSince()))
+                        primaryState.downSince(),
+                        primaryState.potentialStandbys()))
                 .withPendingReinit(pendingReinit)
                 .transitionTo(
                         phase,

@@ -120,7 +120,7 @@ class SyntheticAgentReportsTest {
                 WEBHOOK.toFailoverPolicy(),
                 record,
                 verdicts.keySet().stream()
-                        .map(node -> new Member(node, new RegionId("eu"), 100, false))
+                        .map(node -> new Member(node, new RegionId("eu"), new ZoneId("a"), 100, false))
                         .toList(),
                 reports(),
                 verdicts.getOrDefault(record.primaryState().primary(), HealthStatus.UNKNOWN),

@@ -51,6 +51,7 @@ public final class PostgresValidator {
                 "is not supported in a PostgreSQL cluster, whose nodes are restarted by their agents; remove it");
         checkHealthCheck(declared.check(), violations);
         checkPolicy(postgresql.get().failover(), declared.nodes().size(), violations);
+        FailureDomainValidator.check(postgresql.get().failover(), declared.nodes(), violations);
         ConsistencyCheckValidator.check(
                 "postgresql.failover.verification.checks",
                 postgresql.get().failover().verification().checks(),
@@ -78,6 +79,7 @@ public final class PostgresValidator {
                         && isSameEndpoint(node.agent(), peer.failover().agent()))
                 .findFirst()
                 .ifPresent(peer -> violations.add("agent", "is already used by node " + peer.id()));
+        FailureDomainValidator.check(id, node, cluster, violations);
     }
 
     private static void checkRedundancy(

@@ -112,6 +112,7 @@ public final class PrimaryValidator {
                                     + "standbys; add a node or lower postgresql.failover.synchronousStandbys first.")
                             .formatted(node.id(), cluster.cluster().id(), required.get()));
         }
+        FailureDomainValidator.requireDeletable(cluster, node.id());
     }
 
     private static void check(Node primary, NodeDeclaration declared, String prefix, Violations violations) {

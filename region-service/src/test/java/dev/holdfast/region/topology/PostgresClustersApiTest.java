@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.test.web.servlet.assertj.MockMvcTester.MockMvcRequestBuilder;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 /** Tests clusters with a primary, using cluster {@code orders} with primary {@code pg-1}. */
@@ -254,6 +255,36 @@ class PostgresClustersApiTest extends ApiTest {
         expectProblem(patch(PATH, "{\"routes\": [{\"host\": \"a.org\"}]}"), 422, "validation-failed", "routes");
         expectSuccess(patch(PATH, "{\"postgresql\": {\"failover\": {\"synchronousStandbys\": 2}}}"));
         expectProblem(put("/api/v1/clusters/ledger", ORDERS.replace("pg-", "l-")), 409, "listener-taken", null);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "\"REGION\" | all nodes are in region eu",
+                "\"ZONE\" | the loss of zone eu/b would leave one node",
+                "\"ZONE\", \"synchronousStandbys\": 2 | a primary in zone eu/b needs 2",
+                "\"ZONE\", \"durability\": \"ASYNC\" | requires QUORUM"
+            })
+    void rejectsUnsatisfiableFailureDomain(String settings, String reason) {
+        assertThat(body(expectProblem(
+                        patchFailureDomain(settings), 422, "validation-failed", "postgresql.failover.failureDomain")))
+                .contains(reason);
+    }
+
+    @Test
+    void nodeChangesMustSatisfyFailureDomain() {
+        expectSuccess(patchFailureDomain("\"ZONE\", \"onStandbyLoss\": \"DEGRADE\""));
+        expectProblem(patch("/api/v1/nodes/pg-1", "{\"zone\": \"b\"}"), 422, "validation-failed", "zone");
+        expectProblem(patch("/api/v1/nodes/pg-1", "{\"nofailover\": true}"), 422, "validation-failed", "nofailover");
+        expectSuccess(patch("/api/v1/nodes/pg-2", "{\"zone\": \"a\"}"));
+        assertThat(body(expectProblem(delete("/api/v1/nodes/pg-3"), 409, "cluster-not-ready", null)))
+                .contains("all nodes are in zone eu/a");
+        expectSuccess(delete("/api/v1/nodes/pg-2"));
+    }
+
+    private MockMvcRequestBuilder patchFailureDomain(String settings) {
+        return patch(PATH, "{\"postgresql\": {\"failover\": {\"failureDomain\": " + settings + "}}}");
     }
 
     @Test

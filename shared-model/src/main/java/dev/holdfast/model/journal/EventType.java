@@ -85,9 +85,9 @@ public enum EventType implements JournalEventType {
     CONFIGURATION_RELOADED,
     /** An agent detected a change to its node that Holdfast did not make and that affects failover. */
     DRIFT_DETECTED,
-    /** Drift that weakened durability has ended, and the synchronous quorum holds every acknowledged write again. */
+    /** After drift, the quorum holds every acknowledged write again, or it covers the declared failure domain again. */
     DURABILITY_RESTORED,
-    /** The primary acknowledges commits without a standby, on request or by {@code onStandbyLoss: DEGRADE}. */
+    /** The primary acknowledges commits without any standby, or without one outside its failure domain. */
     DURABILITY_DEGRADED,
     /** The failover readiness of a cluster, or the set of its conditions, has changed. */
     READINESS_CHANGED,

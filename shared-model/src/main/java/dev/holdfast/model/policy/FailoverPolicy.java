@@ -3,6 +3,8 @@ package dev.holdfast.model.policy;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -27,6 +29,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param hooks the hooks that are called before and after a failover; default: none
  * @param verification the consistency checks that run after a failover; default: none
  * @param onStandbyLoss the behavior of a quorum primary that has no standby; default {@code WAIT}
+ * @param failureDomain the largest unit whose loss a quorum cluster must survive; default {@code NODE}
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)
@@ -39,7 +42,8 @@ public record FailoverPolicy(
         @Valid Flapping flapping,
         @Size(max = 10) List<@NotNull @Valid FailoverHook> hooks,
         @Valid Verification verification,
-        OnStandbyLoss onStandbyLoss)
+        OnStandbyLoss onStandbyLoss,
+        FailureDomain failureDomain)
         implements FailoverPolicyBuilder.With {
 
     public static final FailoverPolicy DEFAULT =
@@ -62,6 +66,22 @@ public record FailoverPolicy(
         WAIT,
         /** Commits are acknowledged without a standby until one has caught up. There is no automatic failover meanwhile. */
         DEGRADE
+    }
+
+    /** The unit whose loss a cluster must survive. Synchronous standbys are chosen outside that of the primary. */
+    public enum FailureDomain {
+        NODE,
+        ZONE,
+        REGION;
+
+        /** Returns the site that fails together with a node in this zone; empty for {@code NODE}. */
+        public Optional<Site> siteOf(RegionId region, ZoneId zone) {
+            return switch (this) {
+                case NODE -> Optional.empty();
+                case ZONE -> Optional.of(Site.of(region, zone));
+                case REGION -> Optional.of(Site.of(region));
+            };
+        }
     }
 
     public enum OnCrash {
@@ -189,6 +209,7 @@ public record FailoverPolicy(
         hooks = requireNonNullElse(hooks, List.of());
         verification = requireNonNullElse(verification, Verification.NONE);
         onStandbyLoss = requireNonNullElse(onStandbyLoss, OnStandbyLoss.WAIT);
+        failureDomain = requireNonNullElse(failureDomain, FailureDomain.NODE);
     }
 
     /** Creates a policy without hooks or consistency checks. */
@@ -208,7 +229,8 @@ public record FailoverPolicy(
                 flapping,
                 List.of(),
                 Verification.NONE,
-                OnStandbyLoss.WAIT);
+                OnStandbyLoss.WAIT,
+                FailureDomain.NODE);
     }
 
     /** Returns a copy with secrets masked. */

@@ -79,7 +79,8 @@ public record WebhookSettings(
                 flapping,
                 hooks,
                 FailoverPolicy.Verification.NONE,
-                FailoverPolicy.OnStandbyLoss.WAIT);
+                FailoverPolicy.OnStandbyLoss.WAIT,
+                FailoverPolicy.FailureDomain.NODE);
     }
 
     public WebhookSettings with(List<FailoverHook> newHooks) {

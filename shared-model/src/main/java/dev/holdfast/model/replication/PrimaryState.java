@@ -7,8 +7,11 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The primary of a cluster, its timeline history, and the durability guarantee of its writes.
@@ -25,6 +28,8 @@ import java.util.Optional;
  * @param lease constrains a primary whose writes need no standby acknowledgment; empty if no lease is needed
  * @param downSince since when the agent has reported the server as exited or starting without a command, or when a
  *     failover that stopped it was aborted; empty while the server is running
+ * @param potentialStandbys the standbys that stream from the primary, but are outside {@code desired} because they
+ *     share its failure domain. They can be promoted, but prove nothing about acknowledged writes
  */
 @RecordBuilder
 public record PrimaryState(
@@ -37,11 +42,13 @@ public record PrimaryState(
         SyncQuorum desired,
         long desiredSinceStep,
         Optional<Lease> lease,
-        Optional<Instant> downSince)
+        Optional<Instant> downSince,
+        Set<NodeId> potentialStandbys)
         implements PrimaryStateBuilder.With {
 
     public PrimaryState {
         history = List.copyOf(history);
+        potentialStandbys = Set.copyOf(Objects.requireNonNullElse(potentialStandbys, Set.of()));
         if (!desired.implies(guaranteed)) {
             throw new IllegalArgumentException(
                     "the desired quorum " + desired + " is weaker than the guaranteed quorum " + guaranteed);
@@ -63,6 +70,13 @@ public record PrimaryState(
     /** Returns whether only the lease prevents the primary from acknowledging writes that a new primary would lack. */
     public boolean reliesOnLease() {
         return guaranteed.guaranteesNothing() && lease.filter(Lease::acquired).isPresent();
+    }
+
+    /** Returns the standbys that are known to replicate from the primary in quorum durability. */
+    public Set<NodeId> guaranteedAndPotentialStandbys() {
+        Set<NodeId> standbys = new HashSet<>(guaranteed.standbys());
+        standbys.addAll(potentialStandbys);
+        return standbys;
     }
 
     public int timeline() {
@@ -105,7 +119,11 @@ public record PrimaryState(
 
     /** Returns the guaranteed quorum after a candidate that has every acknowledged write becomes primary. */
     public SyncQuorum guaranteedAfterPromoting(NodeId candidate) {
-        return candidate.equals(primary) ? guaranteed : guaranteed.withRolesSwapped(primary, candidate);
+        // The quorum loses no member to a potential standby, so it stays outside their common failure domain.
+        boolean isPotential = potentialStandbys.contains(candidate)
+                && !guaranteed.standbys().contains(candidate)
+                && !guaranteed.guaranteesNothing();
+        return candidate.equals(primary) || isPotential ? guaranteed : guaranteed.withRolesSwapped(primary, candidate);
     }
 
     /**
@@ -148,7 +166,8 @@ public record PrimaryState(
                 settings,
                 step,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Set.of());
     }
 
     public PrimaryState withSettings(SyncQuorum newGuaranteed, SyncQuorum settings, long step) {

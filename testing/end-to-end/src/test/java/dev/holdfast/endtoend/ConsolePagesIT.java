@@ -113,6 +113,7 @@ class ConsolePagesIT {
         tab.open("clusters/orders");
         assertThat(tab.row("pg-3")).containsText("2 MiB");
         assertThat(tab.card("Primary")).containsText("If pg-1 failed now, pg-2 would be promoted.");
+        assertThat(tab.card("Failure domains")).containsText("If zone eu/b were lost, writes would continue.");
 
         control.respond("/clusters/orders/readiness", 200, """
                 {"status": "NOT_READY", "summary": "Writes would not resume.", "conditions": [

@@ -6,6 +6,7 @@ import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
@@ -97,7 +98,11 @@ final class SimulationWorld {
             nodes.add(node);
             byId.put(node.id, node);
             members.add(new Member(
-                    node.id, new RegionId(number % 2 == 0 ? "north" : "south"), random.nextInt(3), number == 5));
+                    node.id,
+                    new RegionId(number % 2 == 0 ? "north" : "south"),
+                    new ZoneId("a"),
+                    random.nextInt(3),
+                    number == 5));
             if (number > 1) {
                 standbys.add(node.id);
             }
@@ -243,8 +248,12 @@ final class SimulationWorld {
         List<SimulatedNode> standbys =
                 nodes.stream().filter(node -> node != primary).toList();
         List<SimulatedNode> ineligible = standbys.subList(0, policy.synchronousStandbys());
-        members.replaceAll(member ->
-                new Member(member.id(), member.region(), member.priority(), ineligible.contains(node(member.id()))));
+        members.replaceAll(member -> new Member(
+                member.id(),
+                member.region(),
+                member.zone(),
+                member.priority(),
+                ineligible.contains(node(member.id()))));
         standbys.stream().filter(node -> !ineligible.contains(node)).forEach(node -> {
             network.cut(primary.name, node.name);
             network.cut(node.name, primary.name);
@@ -334,7 +343,10 @@ final class SimulationWorld {
                 && record.pendingDataLossChecks().isEmpty()
                 && record.primaryState().reliesOnLease() == isDeclaredAsync()
                 && (isDeclaredAsync()
-                        || record.primaryState().guaranteed().standbys().size() == nodes.size() - 1)
+                        || record.primaryState()
+                                        .guaranteedAndPotentialStandbys()
+                                        .size()
+                                == nodes.size() - 1)
                 && nodes.stream()
                         .allMatch(node -> node == primary
                                 || node.report()

@@ -9,6 +9,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.operation.OperationId;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The replication status of a PostgreSQL cluster according to its primary record. Without a primary, all predicates are
@@ -57,21 +58,25 @@ record ReplicationStatus(Optional<PrimaryRecord> record) {
         return record.map(known -> known.primaryState().guaranteed()).orElse(SyncQuorum.NONE);
     }
 
+    /** Includes potential standbys, which replace a synchronous standby that stops. */
+    private Set<NodeId> standbys() {
+        return record.map(known -> known.primaryState().guaranteedAndPotentialStandbys())
+                .orElse(Set.of());
+    }
+
     private long otherSyncStandbys(NodeId node) {
-        return guaranteedQuorum().standbys().stream()
-                .filter(other -> !other.equals(node))
-                .count();
+        return standbys().stream().filter(other -> !other.equals(node)).count();
     }
 
     /**
-     * Returns whether the cluster is stable and the node is the primary or a synchronous standby, or no quorum is
-     * guaranteed.
+     * Returns whether the cluster is stable and the node is the primary or a synchronous or potential standby, or
+     * no quorum is guaranteed.
      */
     boolean isReplicating(NodeId node) {
         return isStable()
                 && (isPrimary(node)
                         || guaranteedQuorum().guaranteesNothing()
-                        || guaranteedQuorum().standbys().contains(node));
+                        || standbys().contains(node));
     }
 
     /** Returns whether the node is the primary and no role change is in progress. */

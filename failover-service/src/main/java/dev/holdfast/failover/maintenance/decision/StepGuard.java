@@ -77,7 +77,7 @@ enum StepGuard {
                     && context.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER),
     IS_REPLICATING(
             "the phase is STEADY, the desired quorum is guaranteed, and the node is the primary or a"
-                    + " synchronous standby",
+                    + " synchronous or potential standby",
             context -> context.replicationStatus().isReplicating(context.nodeId())),
     TIMED_OUT_WITHOUT_GATEWAYS(
             "the step timed out and no gateway is known",

@@ -17,7 +17,9 @@ import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.HookPlanner;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.failover.webhook.SyntheticAgentReports;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
@@ -358,11 +360,23 @@ public final class FailoverCommands {
     /** Queries the agents and assesses a failover. Call it outside of store transactions. */
     public FailoverReadiness assessReadiness(ClusterId cluster) {
         StatusResponses responses = queryAgents(cluster);
+        return store.read(view -> decider.readiness(failoverSnapshot(view, cluster, responses)));
+    }
+
+    /** Also assesses the loss of each region and zone. */
+    FailoverReadiness assessReadiness(ClusterId cluster, Optional<StorePlacement> storePlacement) {
+        StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
-            ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
-            return decider.readiness(PrimaryDecisionInput.of(view, snapshot, agentReports(snapshot, responses))
-                    .toSnapshot(requirePrimary(view, cluster)));
+            FailoverSnapshot snapshot = failoverSnapshot(view, cluster, responses);
+            return decider.readiness(snapshot)
+                    .withFailureDomains(decider.siteLosses(snapshot, view.observers(), storePlacement));
         });
+    }
+
+    private FailoverSnapshot failoverSnapshot(StateView view, ClusterId cluster, StatusResponses responses) {
+        ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
+        return PrimaryDecisionInput.of(view, snapshot, agentReports(snapshot, responses))
+                .toSnapshot(requirePrimary(view, cluster));
     }
 
     public ExplanationView explain(ClusterId cluster) {

@@ -4,6 +4,7 @@ import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.api.replication.ReplicationView;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
@@ -11,6 +12,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Optional;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -26,10 +28,12 @@ class PrimaryController {
 
     private final ClusterStateStore store;
     private final FailoverCommands commands;
+    private final Optional<StorePlacement> storePlacement;
 
-    PrimaryController(ClusterStateStore store, FailoverCommands commands) {
+    PrimaryController(ClusterStateStore store, FailoverCommands commands, Optional<StorePlacement> storePlacement) {
         this.store = store;
         this.commands = commands;
+        this.storePlacement = storePlacement;
     }
 
     @GetMapping("/primary")
@@ -54,10 +58,10 @@ class PrimaryController {
     @Operation(
             operationId = "getFailoverReadiness",
             summary = "Get failover readiness",
-            description =
-                    "Queries every agent and reports whether a failover would succeed now, and what could be lost.")
+            description = "Queries every agent and reports whether a failover would succeed now, what could be lost,"
+                    + " and what the loss of each region and zone would do.")
     FailoverReadiness readiness(@PathVariable ClusterId id) {
-        return commands.assessReadiness(id);
+        return commands.assessReadiness(id, storePlacement);
     }
 
     @GetMapping("/explain")

@@ -10,12 +10,23 @@ import java.util.Optional;
  * @param candidate the standby that would most likely be promoted; empty if there is none
  * @param summary one sentence for operators
  * @param conditions obstacles first, then warnings; empty if the status is {@code READY}
+ * @param failureDomains the effect of losing each region and zone; empty in the periodic assessment
  */
 public record FailoverReadiness(
-        Status status, DataLoss dataLoss, Optional<NodeId> candidate, String summary, List<Condition> conditions) {
+        Status status,
+        DataLoss dataLoss,
+        Optional<NodeId> candidate,
+        String summary,
+        List<Condition> conditions,
+        List<SiteLoss> failureDomains) {
 
     public FailoverReadiness {
         conditions = List.copyOf(conditions);
+        failureDomains = List.copyOf(failureDomains);
+    }
+
+    public FailoverReadiness withFailureDomains(List<SiteLoss> losses) {
+        return new FailoverReadiness(status, dataLoss, candidate, summary, conditions, losses);
     }
 
     /** The overall result. */
@@ -30,7 +41,7 @@ public record FailoverReadiness(
     /** The acknowledged writes that the loss of the primary would cost. */
     public enum DataLoss {
         NONE,
-        /** Replication is asynchronous, so the most recent writes could be lost. */
+        /** No remaining standby has to confirm commits, so the most recent writes could be lost. */
         POSSIBLE,
         /** There is no evidence either way. */
         UNKNOWN
@@ -68,6 +79,10 @@ public record FailoverReadiness(
         STANDBY_MISCONFIGURED(true, "Fix the fault that the reason names. The condition clears within seconds."),
         PRIMARY_MISCONFIGURED(false, "Fix the fault that the reason names. The condition clears within seconds."),
         DURABILITY_WEAKENED(false, "Undo the change that the reason names."),
+        FAILURE_DOMAIN_DEGRADED(false, "Restore a standby in another zone or region, and wait until it has caught up."),
+        FAILURE_DOMAIN_AT_RISK(
+                false,
+                "Declare postgresql.failover.failureDomain, and keep enough enabled standbys in other zones or regions."),
         STORAGE_STALLED(false, "Check the node's disks and file systems."),
         STANDBY_UNAVAILABLE(false, "Start the node and its agent, or remove it from the cluster."),
         REJOIN_FAILING(false, "Fix the error in the reason, or reinitialize the node."),

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.storecluster.api;
 
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.Member;
@@ -59,7 +60,7 @@ public record StoreView(
      */
     public record StoreNodeView(
             NodeId id,
-            RegionId region,
+            RegionId region, ZoneId zone,
             String state,
             Optional<AgentReport.Role> role,
             Optional<NodeId> upstream,
@@ -88,7 +89,7 @@ public record StoreView(
         Optional<AgentReport> running = report.filter(known -> known.postgres() == AgentReport.Postgres.RUNNING);
         return new StoreNodeView(
                 member.id(),
-                member.region(),
+                member.region(), member.zone(),
                 report.map(known -> known.postgres().name()).orElse("UNREACHABLE"),
                 running.map(AgentReport::role),
                 running.flatMap(AgentReport::upstream),

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.storecluster.config;
 
+import org.jspecify.annotations.Nullable;
+import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.failover.client.KubernetesClients;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.storecluster.StoreAgents;
@@ -63,6 +65,12 @@ class StoreClusterConfiguration {
                 POLL_INTERVAL,
                 InstantSource.system(),
                 System::nanoTime);
+    }
+
+    /** Without this bean, readiness reports the effect of a site's loss on the store as unknown. */
+    @Bean
+    @Nullable StorePlacement storePlacement(StoreClusterSettings settings) {
+        return settings.hasPlacement() ? new StorePlacement(settings.members()) : null;
     }
 
     @Bean

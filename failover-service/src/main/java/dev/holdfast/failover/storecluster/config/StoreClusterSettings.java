@@ -120,8 +120,13 @@ record StoreClusterSettings(
 
     List<Member> members() {
         return nodes.stream()
-                .map(node -> new Member(node.id(), node.region(), 1, false))
+                .map(node -> new Member(node.id(), node.region(), node.zone(), 1, false))
                 .toList();
+    }
+
+    /** Returns whether every node has a region and a zone other than the default. */
+    boolean hasPlacement() {
+        return nodes.stream().noneMatch(node -> node.region().value().equals("unknown") || node.zone().value().equals("unknown"));
     }
 
     NodeAddresses addresses() {

@@ -196,7 +196,8 @@ public final class PostgresClusterBuilder {
                 SyncQuorum.NONE,
                 1,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Set.of());
         return new PrimaryRecord(
                 fencingToken,
                 phase,
