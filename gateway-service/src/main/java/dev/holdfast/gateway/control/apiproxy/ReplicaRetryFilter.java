@@ -100,7 +100,7 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                     boolean notSent = isConnectFailure(failure);
                     replicaSelector.recordFailure(replica, failure);
                     log.warn(
-                            "{} at {} did not respond to {}",
+                            "{} at {} did not respond to {}: {}",
                             upstream.service(),
                             replica,
                             request.getMethod(),

@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.control.apiproxy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -215,6 +219,20 @@ class ApiProxyTest {
 
         expectUnavailable(client.get().uri("/api/v1/operations").exchange(), "failover-service");
         expectUnavailable(client.post().uri("/api/v1/nodes/node-1/drain").exchange(), "failover-service");
+    }
+
+    @Test
+    void logsWhyReplicaDidNotRespond() {
+        WebTestClient client = gateway("region", List.of(FakeUpstream.unusedAddress()));
+        Logger logger = (Logger) LoggerFactory.getLogger(ReplicaRetryFilter.class);
+        ListAppender<ILoggingEvent> appender = new ListAppender<>();
+        appender.start();
+        logger.addAppender(appender);
+        opened.add(() -> logger.detachAppender(appender));
+
+        expectUnavailable(client.get().uri("/api/v1/regions").exchange(), "region-service");
+
+        assertThat(appender.list.getFirst().getFormattedMessage()).contains("ConnectException");
     }
 
     @Test
