@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.control.apiproxy;
 
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_CONN_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 
 import dev.holdfast.api.problem.ProblemCode;
@@ -25,13 +26,17 @@ import org.springframework.cloud.gateway.filter.RouteToRequestUrlFilter;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
+import reactor.netty.Connection;
 
 /**
  * Tries the replicas of a service in turn, each at most once, until one responds. A request is retried only if its
- * method is safe or it was never sent. Any response ends the attempts, including an error response.
+ * method is safe or it was never sent. A 503 counts as a failure, because the cause can be local to the replica, such
+ * as a missing encryption key or a partition from the store. Any other response ends the attempts.
  */
 final class ReplicaRetryFilter implements GatewayFilter, Ordered {
 
@@ -84,10 +89,10 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
         exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, targetUri(replica, request.getURI()));
         Mono<Void> response = chain.filter(exchange);
         if (retryable && !others.isEmpty()) {
-            response = response.timeout(perTryTimeout);
+            response = response.timeout(perTryTimeout).then(Mono.defer(() -> discardIfUnavailable(exchange)));
         }
         long startedAt = nanoClock.getAsLong();
-        return response.doOnSuccess(done -> replicaSelector.recordResponse(replica))
+        return response.doOnSuccess(done -> recordResponse(replica, exchange))
                 // Canceled because the request timed out or the client disconnected.
                 .doOnCancel(() -> {
                     if (nanoClock.getAsLong() - startedAt >= perTryTimeout.toNanos()) {
@@ -100,7 +105,7 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                     boolean notSent = isConnectFailure(failure);
                     replicaSelector.recordFailure(replica, failure);
                     log.warn(
-                            "{} at {} did not respond to {}: {}",
+                            "{} at {} failed to serve {}: {}",
                             upstream.service(),
                             replica,
                             request.getMethod(),
@@ -113,13 +118,36 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                 });
     }
 
+    private void recordResponse(URI replica, ServerWebExchange exchange) {
+        if (isUnavailable(exchange)) {
+            replicaSelector.recordFailure(replica, new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
+        } else {
+            replicaSelector.recordResponse(replica);
+        }
+    }
+
+    /** Turns a 503 into a failed attempt, and closes its connection because the body is not read. */
+    private static Mono<Void> discardIfUnavailable(ServerWebExchange exchange) {
+        if (!isUnavailable(exchange)) {
+            return Mono.empty();
+        }
+        if (exchange.getAttributes().remove(CLIENT_RESPONSE_CONN_ATTR) instanceof Connection connection) {
+            connection.dispose();
+        }
+        return Mono.error(new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
+    }
+
+    private static boolean isUnavailable(ServerWebExchange exchange) {
+        return HttpStatus.SERVICE_UNAVAILABLE.equals(exchange.getResponse().getStatusCode());
+    }
+
     private ProblemException unavailableProblem(boolean safeToRetry) {
         String advice = safeToRetry
                 ? "Retry shortly."
                 : "The request may have been executed. Check the result before you retry, "
                         + "or retry with the same Idempotency-Key.";
         return new ProblemException(
-                ProblemCode.SERVICE_UNAVAILABLE, "No replica of " + upstream.service() + " responded. " + advice);
+                ProblemCode.SERVICE_UNAVAILABLE, "No replica of " + upstream.service() + " is available. " + advice);
     }
 
     private static boolean isConnectFailure(Throwable failure) {

@@ -1,11 +1,10 @@
 package dev.holdfast.gateway.control.apiproxy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import org.slf4j.LoggerFactory;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.net.httpserver.HttpExchange;
 import dev.holdfast.gateway.control.ControlPlaneFixture;
 import dev.holdfast.gateway.control.FakeNodeActivity;
@@ -24,6 +23,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -47,6 +47,15 @@ class ApiProxyTest {
     private FakeUpstream upstream(String name) {
         FakeUpstream upstream = FakeUpstream.named(name);
         opened.add(upstream);
+        return upstream;
+    }
+
+    private FakeUpstream upstreamWithoutStore() {
+        FakeUpstream upstream = upstream("without-store");
+        upstream.setHandler(exchange -> {
+            exchange.getResponseHeaders().set("Retry-After", "1");
+            FakeUpstream.json(exchange, 503, "{\"code\":\"store-unavailable\"}");
+        });
         return upstream;
     }
 
@@ -196,6 +205,56 @@ class ApiProxyTest {
                     .isOk();
         }
         assertThat(hanging.requests()).hasSize(1);
+    }
+
+    @Test
+    void retriesReadOnNextReplicaAfter503() {
+        WebTestClient client = gateway(
+                "region",
+                List.of(upstreamWithoutStore().address(), upstream("alive").address()));
+
+        client.get()
+                .uri("/api/v1/regions")
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .expectHeader()
+                .doesNotExist("Retry-After")
+                .expectBody()
+                .jsonPath("$.from")
+                .isEqualTo("alive");
+    }
+
+    @Test
+    void avoidsReplicaAfter503WithoutResendingWriteRequest() {
+        FakeUpstream alive = upstream("alive");
+        WebTestClient client = gateway(
+                "region",
+                List.of(upstreamWithoutStore().address(), alive.address()),
+                "--holdfast.gateway.api-proxy.avoid-failed-for=1m");
+
+        for (int status : List.of(503, 200, 200)) {
+            client.delete().uri("/api/v1/regions/eu").exchange().expectStatus().isEqualTo(status);
+        }
+        assertThat(alive.requests()).hasSize(2);
+    }
+
+    @Test
+    void forwards503OfLastReplica() {
+        WebTestClient client = gateway(
+                "region",
+                List.of(upstreamWithoutStore().address(), upstreamWithoutStore().address()));
+
+        client.get()
+                .uri("/api/v1/regions")
+                .exchange()
+                .expectStatus()
+                .isEqualTo(503)
+                .expectHeader()
+                .valueEquals("Retry-After", "1")
+                .expectBody()
+                .jsonPath("$.code")
+                .isEqualTo("store-unavailable");
     }
 
     @Test
