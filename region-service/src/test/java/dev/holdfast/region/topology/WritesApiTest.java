@@ -175,8 +175,10 @@ class WritesApiTest extends ApiTest {
     void returns503WhileStoreIsUnavailable() {
         store.startOutage();
         try {
-            expectProblem(put(REGION, EU), 503, "store-unavailable", null);
-            expectProblem(call(HttpMethod.GET, REGION), 503, "store-unavailable", null);
+            assertThat(body(expectProblem(put(REGION, EU), 503, "store-unavailable", null)))
+                    .contains("committed");
+            assertThat(body(expectProblem(call(HttpMethod.GET, REGION), 503, "store-unavailable", null)))
+                    .doesNotContain("committed");
         } finally {
             store.endOutage();
         }

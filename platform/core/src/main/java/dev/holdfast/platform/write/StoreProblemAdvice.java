@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
@@ -29,12 +30,14 @@ class StoreProblemAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> handleStoreUnavailable(StoreUnavailableException e) {
+    ResponseEntity<Object> handleStoreUnavailable(StoreUnavailableException e, HttpMethod method) {
         log.warn("The state store is unavailable: {}", e.getMessage());
         HttpHeaders headers = new HttpHeaders();
         headers.set(HttpHeaders.RETRY_AFTER, "1");
-        String detail = "The state store is unavailable. The change may or may not have been committed;"
-                + " retry with the same Idempotency-Key.";
+        String advice = method.equals(HttpMethod.GET)
+                ? "Retry shortly."
+                : "The change may or may not have been committed; retry with the same Idempotency-Key.";
+        String detail = "The state store is unavailable. " + advice;
         return problems.toResponse(new ProblemException(ProblemCode.STORE_UNAVAILABLE, detail), headers);
     }
 
