@@ -255,7 +255,8 @@ class NodeHealthApiIT {
         mvc.perform(as("operate", post(alert + "/acknowledge")))
                 .andExpect(jsonPath("$.acknowledgement.by").value("a-operate"));
         JsonNode silence = read(json(as("operate", post("/api/v1/silences")), """
-                {"labels": {"plan": "move"}, "duration": "1h", "reason": "Being fixed"}"""));
+                {"rule": "DRILL_OBJECTIVE_MISSED", "labels": {"plan": "move"},
+                 "duration": "1h", "reason": "Being fixed"}"""));
         assertThat(read(as("read", get(alert))).path("silencedBy")).containsExactly(silence.path("id"));
         mvc.perform(as("operate", delete("/api/v1/silences/" + silence.path("id"))))
                 .andExpect(status().isNoContent());
@@ -280,6 +281,8 @@ class NodeHealthApiIT {
             silences | {"duration": "1h", "reason": "x"} | labels
             silences | {"labels": {"zone": "a"}, "duration": "1h", "reason": "x"} | labels
             silences | {"labels": {"node": null}, "duration": "1h", "reason": "x"} | labels
+            silences | {"rule": "CLUSTER_DOWN", "labels": {"region": "eu"}, "duration": "1h", "reason": "x"} | labels
+            silences | {"rule": "BACKUP_FAILING", "labels": {"node": "db-1"}, "duration": "1h", "reason": "x"} | labels
             silences | {"rule": "NODE_DOWN", "reason": "x"} | duration
             silences | {"rule": "NODE_DOWN", "duration": "1h"} | reason
             alert-rules/NODE_DOWN | {"threshold": 5} | threshold

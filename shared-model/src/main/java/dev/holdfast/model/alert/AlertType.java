@@ -1,6 +1,7 @@
 package dev.holdfast.model.alert;
 
 import java.time.Duration;
+import java.util.List;
 
 /** The built-in alert rules with their defaults. The names are stored and appear in the API. */
 public enum AlertType {
@@ -128,6 +129,27 @@ public enum AlertType {
 
     public Unit unit() {
         return unit;
+    }
+
+    /** Returns the label keys of this rule's alerts, with one list for each kind of resource that it watches. */
+    public List<List<String>> labelKeys() {
+        List<String> node = List.of(Signal.CLUSTER, Signal.NODE, Signal.REGION);
+        return switch (this) {
+            case NODE_DOWN, REPLICATION_LAG, DISK_SPACE_LOW -> List.of(node);
+            case REGION_DOWN -> List.of(List.of(Signal.REGION));
+            case CLUSTER_DOWN,
+                    REDUNDANCY_LOST,
+                    FAILOVER_BLOCKED,
+                    FAILOVER_NOT_READY,
+                    DURABILITY_WEAKENED,
+                    BACKUP_STALE,
+                    BACKUP_FAILING,
+                    VERIFICATION_FAILED -> List.of(List.of(Signal.CLUSTER));
+            case NO_OBSERVER_QUORUM -> List.of(List.of());
+            case CERTIFICATE_EXPIRING -> List.of(node, List.of(Signal.COMPONENT));
+            case DRILL_OBJECTIVE_MISSED -> List.of(List.of(Signal.PLAN));
+            case CONTROL_PLANE_DEGRADED, STORE_UNAVAILABLE -> List.of(List.of(Signal.COMPONENT));
+        };
     }
 
     /** Returns the runbook's path below {@code docs/} and on the gateway's control port. */

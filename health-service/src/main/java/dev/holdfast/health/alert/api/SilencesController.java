@@ -38,8 +38,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.http.MediaType;
@@ -126,6 +128,7 @@ class SilencesController {
                     "labels",
                     "must not be empty without a rule, which would silence every alert");
         }
+        body.rule().ifPresent(rule -> requireLabelsOf(rule, body.labels().keySet()));
         String caller = Caller.current().name();
         return writes.execute(request, Optional.of(body), change -> {
             if (active(change).size() >= Page.MAX_LIMIT) {
@@ -173,6 +176,18 @@ class SilencesController {
             change.delete(AlertResources.SILENCE, id);
             return ResponseEntity.noContent().build();
         });
+    }
+
+    /** Rejects a silence that could never match, such as one for the region of a cluster's alert. */
+    private static void requireLabelsOf(AlertType rule, Set<String> keys) {
+        if (rule.labelKeys().stream().noneMatch(labels -> labels.containsAll(keys))) {
+            String allowed = rule.labelKeys().stream().map(List::toString).collect(Collectors.joining(" or "));
+            throw ProblemException.ofField(
+                    ProblemCode.INVALID_VALUE,
+                    "labels",
+                    "must have only keys that %s alerts have: %s (got %s)"
+                            .formatted(rule, allowed, new TreeSet<>(keys)));
+        }
     }
 
     private static List<Silence> active(StateView view) {
