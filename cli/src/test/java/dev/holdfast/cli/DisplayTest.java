@@ -55,8 +55,8 @@ class DisplayTest {
 
                 Cluster db: 2 of 3 nodes healthy, primary db-1, STEADY, epoch 4
                 NODE   ROLE      HEALTH      STATE      TRAFFIC   REGION   ZONE   ADDRESS   LAG
-                db-1   PRIMARY   HEALTHY     SERVING    yes       eu       a      h1:5432   -
-                db-2   STANDBY   DEGRADED    SERVING    yes       eu       b      h2:5432   50 MiB
+                db-1   PRIMARY   HEALTHY     ENABLED    yes       eu       a      h1:5432   -
+                db-2   STANDBY   DEGRADED    ENABLED    yes       eu       b      h2:5432   50 MiB
                 db-3   STANDBY   UNHEALTHY   DRAINING   no        eu       b      h3:5432   unknown, not streaming
                 Warning: automatic failover was paused by ann: Upgrade
                 Warning: durability is at risk: fsync is off
@@ -67,6 +67,18 @@ class DisplayTest {
                 7       WARNING    NODE_DOWN   -            db-3 is down.
                 More alerts are firing; see `holdfast get alerts`.
                 """);
+    }
+
+    @Test
+    void statusDoesNotShowAnUnhealthyNodeAsServing() {
+        cli.on("GET /alerts?limit=10", "{'items': []}").on("GET /status", """
+                {'clusters': [{'id': 'web', 'members': [
+                  {'id': 'web-1', 'health': 'UNHEALTHY', 'adminState': 'ENABLED', 'phase': 'SERVING'},
+                  {'id': 'web-2', 'health': 'HEALTHY', 'adminState': 'ENABLED', 'phase': 'SYNCHRONIZING'}]}]}""");
+
+        assertThat(cli.run("status").assertExit(ExitCode.OK).out())
+                .containsPattern("web-1 .* ENABLED")
+                .containsPattern("web-2 .* SYNCHRONIZING");
     }
 
     @Test

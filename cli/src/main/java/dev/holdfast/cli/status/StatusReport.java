@@ -86,7 +86,7 @@ final class StatusReport {
                                     && node.path("degraded").asBoolean(false)
                             ? "DEGRADED"
                             : text(node, "health"),
-                    text(node, text(node, "adminState").equals("ENABLED") ? "phase" : "adminState"),
+                    state(node),
                     node.path("takesTraffic").asBoolean(false) ? "yes" : "no",
                     text(node, "region"),
                     text(node, "zone"),
@@ -97,6 +97,13 @@ final class StatusReport {
             table.add(row);
         }
         return table.toString();
+    }
+
+    /** Omits the phase SERVING, which a node keeps while it is down. */
+    private static String state(JsonNode node) {
+        String adminState = text(node, "adminState");
+        String phase = text(node, "phase");
+        return adminState.equals("ENABLED") && !phase.equals("SERVING") ? phase : adminState;
     }
 
     private static String lag(JsonNode cluster, String node) {
