@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -110,6 +113,10 @@ public final class PostgresStoreFixture implements AutoCloseable {
         }
     }
 
+    Status readiness() {
+        return context.getBean(ReadinessStateHealthIndicator.class).health().getStatus();
+    }
+
     public Leases leases() {
         return context.getBean(Leases.class);
     }
@@ -137,6 +144,7 @@ public final class PostgresStoreFixture implements AutoCloseable {
 
     @Configuration(proxyBeanMethods = false)
     @ImportAutoConfiguration({
+        ApplicationAvailabilityAutoConfiguration.class,
         DataSourceAutoConfiguration.class,
         DataSourceTransactionManagerAutoConfiguration.class,
         JdbcTemplateAutoConfiguration.class,

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.health.contributor.Status;
 
 /** Tests encryption at rest with replicas that have different key lists. */
 @Timeout(120)
@@ -179,6 +180,7 @@ class StoreEncryptionIT {
 
     @Test
     void replicaWithAWrongOrMissingKeyCannotUseOrChangeTheStore() throws SQLException {
+        assertThat(fixture.readiness()).isEqualTo(Status.UP);
         writeSecrets(fixture.replica(OLD));
         String before = database.dump();
 
@@ -189,6 +191,7 @@ class StoreEncryptionIT {
             assertThatThrownBy(() -> service.store().read(StateView::regions)).isInstanceOf(DecryptionException.class);
             assertThatThrownBy(() -> service.leases().acquire("primary-shop", "a", Duration.ofSeconds(5)))
                     .isInstanceOf(DecryptionException.class);
+            assertThat(service.readiness()).isEqualTo(Status.OUT_OF_SERVICE);
         }
 
         assertThat(database.dump()).isEqualTo(before);
