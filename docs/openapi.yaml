@@ -6995,6 +6995,9 @@ components:
         catchingUp:
           $ref: "#/components/schemas/ActiveFailoverCatchingUp"
           description: "Candidate that is fetching missing WAL before promotion, if any."
+        awaitingPoolers:
+          type: "boolean"
+          description: "True while a switchover has yet to pause the declared poolers. Otherwise absent."
     ActiveFailoverCatchingUp:
       type: "object"
       properties:
@@ -10434,13 +10437,13 @@ components:
       properties:
         serverName:
           type: "string"
-          description: "Name used for SNI and certificate verification. Defaults to the node's host."
+          description: "Name used for SNI and certificate verification. Defaults to the host of the address."
         verify:
           type: "boolean"
           description: "Whether to verify the certificate chain and name. Defaults to `true`."
         ca:
           type: "string"
-          description: "Trusted CA certificates in PEM format. Defaults to the gateway's JVM trust store."
+          description: "Trusted CA certificates in PEM format. Defaults to the JVM's trust store."
     NodeTrafficView:
       type: "object"
       properties:
@@ -11087,6 +11090,35 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
+    Pooler:
+      type: "object"
+      properties:
+        address:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Host and port of PgBouncer. A host name stands for all addresses that it resolves to."
+        user:
+          type: "string"
+          pattern: "[A-Za-z0-9_.-]{1,63}"
+          description: "One of PgBouncer's `admin_users`."
+        password:
+          type: "string"
+          description: "Password of the user. Returned as `***`, which keeps the password stored for the same address."
+        databases:
+          type: "array"
+          items:
+            type: "string"
+            pattern: "[A-Za-z0-9_.-]{1,63}"
+          maxItems: 20
+          minItems: 1
+          description: "Names of the PgBouncer databases that lead to the cluster's read-write listener."
+        tls:
+          $ref: "#/components/schemas/NodeTls"
+          description: "Requires TLS. By default, TLS is used without verification if PgBouncer offers it."
+      required:
+      - "address"
+      - "databases"
+      - "user"
     PostgresCheck:
       type: "object"
       properties:
@@ -11146,6 +11178,13 @@ components:
           - "INITDB"
           - "RESTORE"
           description: "What happens if no node has a database. `INITDB` creates an empty one, and `RESTORE` waits for a restore. Defaults to `INITDB`."
+        poolers:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Pooler"
+          maxItems: 10
+          minItems: 0
+          description: "PgBouncer instances that are paused during a switchover. Defaults to none."
     PostgresSettingsListeners:
       type: "object"
       properties:

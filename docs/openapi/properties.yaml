@@ -10,6 +10,7 @@ ActiveFailover:
   allowDataLoss: Operator's reason for allowing data loss. Absent unless allowed.
   lastFailedCandidate: Last candidate whose promotion timed out.
   catchingUp: Candidate that is fetching missing WAL before promotion, if any.
+  awaitingPoolers: True while a switchover has yet to pause the declared poolers. Otherwise absent.
 
 ActiveFailoverCatchingUp:
   node: Node ID of the candidate.
@@ -922,9 +923,9 @@ NodeParametersRejectedParameters:
   reason: Error reported by PostgreSQL.
 
 NodeTls:
-  serverName: Name used for SNI and certificate verification. Defaults to the node's host.
+  serverName: Name used for SNI and certificate verification. Defaults to the host of the address.
   verify: Whether to verify the certificate chain and name. Defaults to `true`.
-  ca: Trusted CA certificates in PEM format. Defaults to the gateway's JVM trust store.
+  ca: Trusted CA certificates in PEM format. Defaults to the JVM's trust store.
 
 NodeTrafficView:
   node: Node ID.
@@ -1049,6 +1050,13 @@ PodSet:
   draining: Draining nodes, which are removed first.
   version: Revision of the last change to this resource.
 
+Pooler:
+  address: Host and port of PgBouncer. A host name stands for all addresses that it resolves to.
+  user: One of PgBouncer's `admin_users`.
+  password: Password of the user. Returned as `***`, which keeps the password stored for the same address.
+  databases: Names of the PgBouncer databases that lead to the cluster's read-write listener.
+  tls: Requires TLS. By default, TLS is used without verification if PgBouncer offers it.
+
 PostgresCheck:
   user: Login role. Its password is `check.authorization`.
   database: Database to connect to. Defaults to `postgres`.
@@ -1063,6 +1071,7 @@ PostgresSettings:
   listeners: TCP ports that the gateways open for this cluster. Defaults to none.
   parameters: PostgreSQL parameters for all servers, by name. Defaults to none.
   backup: Backups and WAL archiving. Disabled by default.
+  poolers: PgBouncer instances that are paused during a switchover. Defaults to none.
   bootstrap: >-
     What happens if no node has a database. `INITDB` creates an empty one, and `RESTORE` waits for a restore. Defaults
     to `INITDB`.

@@ -6,6 +6,7 @@ import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.client.HookClientFactory;
+import dev.holdfast.failover.pooler.PoolerReconciler;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryReconciler;
 import dev.holdfast.failover.primary.api.FailoverCommands;
@@ -15,6 +16,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -112,5 +114,16 @@ class FailoverConfiguration {
             FailoverSettings settings,
             FailoverMetrics metrics) {
         return SpareReconciler.controller(runtime, replica, clients, settings.timings(), metrics);
+    }
+
+    @Bean
+    PoolerReconciler poolerReconciler(ReconcilerRuntime runtime, ClusterStateReplica replica) {
+        return new PoolerReconciler(runtime, replica);
+    }
+
+    @Bean
+    Controller<ClusterId> poolerController(PoolerReconciler reconciler, FailoverSettings settings) {
+        return reconciler.newController(
+                settings.timings().controllerOptions("poolers", ControllerOptions.WORKER_PER_KEY));
     }
 }

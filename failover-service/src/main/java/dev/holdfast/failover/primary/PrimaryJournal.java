@@ -2,6 +2,7 @@ package dev.holdfast.failover.primary;
 
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.hook.HookResult;
+import dev.holdfast.failover.pooler.PoolerPlanner;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.HookPlanner;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
@@ -16,6 +17,8 @@ import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.ScheduledSwitchover;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.platform.store.StateChange;
 import java.util.HashMap;
 import java.util.List;
@@ -36,15 +39,16 @@ public final class PrimaryJournal {
     /** Stores the decision's changes. The decision must have been made on {@code stored}. */
     public static ClusterPrimary store(
             StateChange change, ClusterPrimary stored, FailoverDecision decision, String actor) {
-        ClusterPrimary next = stored.with(decision.record());
+        Optional<ClusterSettings> settings = change.cluster(stored.cluster()).map(Cluster::settings);
+        ClusterPrimary next = stored.with(PoolerPlanner.recordAfter(
+                decision, settings.map(ClusterSettings::poolers).orElse(List.of())));
         for (FailoverEvent event : decision.events()) {
             record(change, next, event.type(), actor, event.message(), event.evidence());
         }
         if (decision.events().isEmpty()) {
             record(change, next, EventType.REPLICATION_CHANGED, actor, "Updated the primary state", Map.of());
         }
-        List<FailoverHook> hooks = change.cluster(stored.cluster())
-                .flatMap(cluster -> cluster.settings().failoverPolicy())
+        List<FailoverHook> hooks = settings.flatMap(ClusterSettings::failoverPolicy)
                 .map(FailoverPolicy::hooks)
                 .orElse(List.of());
         return change.put(next.withHooks(HookPlanner.planRunsAfter(stored, hooks, decision)));

@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.hook.HookDispatcher;
+import dev.holdfast.failover.pooler.PoolerGate;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.model.AgentReport;
@@ -53,6 +54,7 @@ final class PrimarySupervisor implements AutoCloseable {
     private final ClusterDriver driver;
     private final FailoverMetrics metrics;
     private final HookReconciler hooks;
+    private final PoolerGate poolers;
     private final ConsistencyReconciler consistency;
     private final ReadinessJournal readinessJournal;
     private final FailoverDecider decider = new FailoverDecider();
@@ -64,7 +66,8 @@ final class PrimarySupervisor implements AutoCloseable {
     private String lastWaitReason = "";
 
     /** Work that runs in the background. It delays reconciliation only where hooks are declared to do so. */
-    record BackgroundTasks(HookDispatcher dispatcher, ConsistencyChecker checker, DeferrableWork deferrable) {}
+    record BackgroundTasks(
+            HookDispatcher dispatcher, ConsistencyChecker checker, DeferrableWork deferrable, PoolerGate poolers) {}
 
     PrimarySupervisor(
             ClusterId cluster,
@@ -77,6 +80,7 @@ final class PrimarySupervisor implements AutoCloseable {
         this.driver = driver;
         this.metrics = metrics;
         this.readinessJournal = new ReadinessJournal(cluster, store, tasks.deferrable());
+        this.poolers = tasks.poolers();
         this.hooks = new HookReconciler(tasks.dispatcher(), metrics);
         this.consistency = new ConsistencyReconciler(store, tasks.checker(), tasks.deferrable(), metrics);
     }
@@ -141,10 +145,14 @@ final class PrimarySupervisor implements AutoCloseable {
         consistency.reconcile(stored, input, context);
         PrimaryDecision decision = decide(stored, input);
         List<NodeCommand> commands = decision.commands(input.policy());
+        ClusterSettings settings = snapshot.cluster().settings();
         if (decision.hasChanges()) {
-            commit(context).ifPresent(committed -> send(committed.commands(input.policy()), context));
+            commit(context).ifPresent(committed -> {
+                ClusterPrimary after = committed.after().primary().orElseThrow();
+                send(poolers.filter(committed.decision().commands(input.policy()), after, settings, context), context);
+            });
         } else if (justRead) {
-            send(commands, context);
+            send(poolers.filter(commands, stored, settings, context), context);
         } else if (!commands.stream().allMatch(NodeCommand.Lease.class::isInstance) || !send(commands, context)) {
             // A renewal is dropped if the cache lags behind another writer. The lease must not wait for the cache.
             return reconcile(readState(), true, snapshot, context);
@@ -174,7 +182,7 @@ final class PrimarySupervisor implements AutoCloseable {
     }
 
     /** Decides again inside a transaction and stores the decision. Returns empty if the cluster was deleted. */
-    private Optional<PrimaryDecision> commit(ReconcileContext context) {
+    private Optional<Commit> commit(ReconcileContext context) {
         Optional<Commit> commit = context.changeStore(change -> readSnapshot(change)
                 .flatMap(newest -> newest.primary().map(current -> {
                     PrimaryDecisionInput input = readInput(change, newest);
@@ -185,7 +193,7 @@ final class PrimarySupervisor implements AutoCloseable {
                             decision);
                 })));
         commit.ifPresent(done -> aheadOfCache = Optional.of(done.after()));
-        return commit.map(Commit::decision);
+        return commit;
     }
 
     /** Omits spares, traffic and routing controls: no decision uses them, and each query prolongs the revision lock. */

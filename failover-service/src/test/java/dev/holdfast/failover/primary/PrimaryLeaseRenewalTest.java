@@ -7,6 +7,7 @@ import dev.holdfast.failover.agent.AgentStatusPoller;
 import dev.holdfast.failover.agent.PostgresDriver;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.hook.HookDispatcher;
+import dev.holdfast.failover.pooler.PoolerGate;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.StoreFixtures;
@@ -48,7 +49,15 @@ class PrimaryLeaseRenewalTest {
             new PrimarySupervisor.BackgroundTasks(
                     new HookDispatcher(DB, clusters.web, Runnable::run, System::nanoTime, () -> {}),
                     new ConsistencyChecker(DB, clusters.agentClients, Runnable::run, Duration.ZERO, () -> {}),
-                    new DeferrableWork()),
+                    new DeferrableWork(),
+                    new PoolerGate(
+                            new ReconcilerRuntime(
+                                    clusters.store,
+                                    clusters.store,
+                                    "test",
+                                    System::nanoTime,
+                                    new SimpleMeterRegistry()),
+                            () -> ClusterState.EMPTY)),
             new FailoverMetrics(new SimpleMeterRegistry(), clusters.store));
 
     private Runnable beforeReconciling = () -> {};

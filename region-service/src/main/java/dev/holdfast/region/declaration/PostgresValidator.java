@@ -61,6 +61,7 @@ public final class PostgresValidator {
                 .backup()
                 .ifPresent(
                         backup -> BackupValidator.check(backup, postgresql.get().parameters(), violations));
+        PoolerValidator.check(postgresql.get(), violations);
         checkListeners(id, postgresql.get().listeners(), existing, violations);
         postgresql.get().parameters().forEach((name, value) -> {
             String field = "postgresql.parameters." + name;

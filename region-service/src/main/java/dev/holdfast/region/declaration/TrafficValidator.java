@@ -44,7 +44,7 @@ final class TrafficValidator {
         }
     }
 
-    private static boolean isPemCertificateList(String pem) {
+    static boolean isPemCertificateList(String pem) {
         try (InputStream text = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))) {
             return !CertificateFactory.getInstance("X.509")
                     .generateCertificates(text)

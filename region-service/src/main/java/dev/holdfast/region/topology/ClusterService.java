@@ -29,6 +29,7 @@ import dev.holdfast.region.declaration.ExistingResources;
 import dev.holdfast.region.declaration.HealthCheckValidator;
 import dev.holdfast.region.declaration.HookSecretResolver;
 import dev.holdfast.region.declaration.NodeMapper;
+import dev.holdfast.region.declaration.PoolerValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
@@ -116,6 +117,10 @@ final class ClusterService {
             FailoverPolicy failover = settings.failover();
             var hooks = HookSecretResolver.resolve("postgresql.failover.hooks", failover.hooks(), policy, violations);
             return settings.with(failover.with(hooks))
+                    .withPoolers(PoolerValidator.resolveSecrets(
+                            settings.poolers(),
+                            stored.map(ClusterSettings::poolers).orElse(List.of()),
+                            violations))
                     .withBackup(settings.backup()
                             .map(backup -> BackupValidator.resolveSecrets(
                                     backup, stored.flatMap(ClusterSettings::backup), violations)));

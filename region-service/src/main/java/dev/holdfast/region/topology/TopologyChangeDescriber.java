@@ -111,7 +111,7 @@ final class TopologyChangeDescriber {
         return changes;
     }
 
-    /** Returns the secrets of the health check, the hooks and the backup repository by field path. */
+    /** Returns the secrets of the health check, the hooks, the poolers and the backup repository by field path. */
     private static Map<String, String> secrets(ClusterSettings settings) {
         Map<String, String> secrets = new LinkedHashMap<>();
         settings.check().authorization().ifPresent(secret -> secrets.put("check.authorization", secret));
@@ -135,6 +135,10 @@ final class TopologyChangeDescriber {
                 .flatMap(backup -> backup.repository().s3())
                 .flatMap(S3Bucket::secretAccessKey)
                 .ifPresent(secret -> secrets.put("postgresql.backup.repository.s3.secretAccessKey", secret));
+        settings.poolers()
+                .forEach(pooler -> pooler.password()
+                        .ifPresent(secret ->
+                                secrets.put("postgresql.poolers[" + pooler.address() + "].password", secret)));
         return secrets;
     }
 

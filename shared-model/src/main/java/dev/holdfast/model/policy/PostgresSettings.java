@@ -2,6 +2,7 @@ package dev.holdfast.model.policy;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.holdfast.model.backup.BackupSettings;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -27,6 +28,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param parameters server parameters by name; default: none
  * @param backup enables backups and WAL archiving; default: disabled
  * @param bootstrap what happens if no node has a database; default {@code INITDB}
+ * @param poolers the connection poolers to pause during a switchover; default: none
  */
 public record PostgresSettings(
         @Valid FailoverPolicy failover,
@@ -39,7 +41,10 @@ public record PostgresSettings(
                 parameters,
 
         Optional<@Valid BackupSettings> backup,
-        Bootstrap bootstrap) {
+        Bootstrap bootstrap,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 10)
+        List<@NotNull @Valid Pooler> poolers) {
 
     /** Sufficient in practice; PostgreSQL has between 300 and 400 parameters in total. */
     public static final int MAX_PARAMETERS = 200;
@@ -56,8 +61,19 @@ public record PostgresSettings(
         failover = requireNonNullElse(failover, FailoverPolicy.DEFAULT);
         listeners = requireNonNullElse(listeners, Listeners.NONE);
         bootstrap = requireNonNullElse(bootstrap, Bootstrap.INITDB);
+        poolers = requireNonNullElse(poolers, List.of());
         // A value may be null in the document. Validation reports that later.
         parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));
+    }
+
+    /** Creates settings without poolers. */
+    public PostgresSettings(
+            FailoverPolicy failover,
+            Listeners listeners,
+            Map<String, String> parameters,
+            Optional<BackupSettings> backup,
+            Bootstrap bootstrap) {
+        this(failover, listeners, parameters, backup, bootstrap, List.of());
     }
 
     /** Creates settings without backups. */
@@ -85,16 +101,21 @@ public record PostgresSettings(
     }
 
     public PostgresSettings with(FailoverPolicy policy) {
-        return new PostgresSettings(policy, listeners, parameters, backup, bootstrap);
+        return new PostgresSettings(policy, listeners, parameters, backup, bootstrap, poolers);
     }
 
     public PostgresSettings withBackup(Optional<BackupSettings> newBackup) {
-        return new PostgresSettings(failover, listeners, parameters, newBackup, bootstrap);
+        return new PostgresSettings(failover, listeners, parameters, newBackup, bootstrap, poolers);
+    }
+
+    public PostgresSettings withPoolers(List<Pooler> newPoolers) {
+        return new PostgresSettings(failover, listeners, parameters, backup, bootstrap, newPoolers);
     }
 
     /** Returns a copy with secrets masked. */
     public PostgresSettings withMaskedSecrets() {
         return with(failover.withMaskedSecrets())
+                .withPoolers(poolers.stream().map(Pooler::withMaskedSecret).toList())
                 .withBackup(backup.map(settings ->
                         settings.withRepository(settings.repository().withMaskedSecrets())));
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param allowDataLoss the operator's reason for accepting possible data loss; applies to this failover only
  * @param lastFailedCandidate the last candidate that did not become primary in time
  * @param catchingUp the candidate that streams missing WAL before promotion; empty if an eligible node has all WAL
+ * @param awaitingPoolers true until a switchover has attempted to pause the cluster's poolers; otherwise empty
  */
 public record ActiveFailover(
         Kind kind,
@@ -22,7 +23,8 @@ public record ActiveFailover(
         Optional<NodeId> target,
         Optional<String> allowDataLoss,
         Optional<NodeId> lastFailedCandidate,
-        Optional<CatchingUp> catchingUp) {
+        Optional<CatchingUp> catchingUp,
+        Optional<Boolean> awaitingPoolers) {
 
     /** Creates a failover in which no candidate needs to catch up. */
     public ActiveFailover(
@@ -33,7 +35,16 @@ public record ActiveFailover(
             Optional<NodeId> target,
             Optional<String> allowDataLoss,
             Optional<NodeId> lastFailedCandidate) {
-        this(kind, formerPrimary, startedAt, cause, target, allowDataLoss, lastFailedCandidate, Optional.empty());
+        this(
+                kind,
+                formerPrimary,
+                startedAt,
+                cause,
+                target,
+                allowDataLoss,
+                lastFailedCandidate,
+                Optional.empty(),
+                Optional.empty());
     }
 
     public enum Kind {
@@ -67,6 +78,27 @@ public record ActiveFailover(
 
     public ActiveFailover withCatchingUp(Optional<CatchingUp> next) {
         return new ActiveFailover(
-                kind, formerPrimary, startedAt, cause, target, allowDataLoss, lastFailedCandidate, next);
+                kind,
+                formerPrimary,
+                startedAt,
+                cause,
+                target,
+                allowDataLoss,
+                lastFailedCandidate,
+                next,
+                awaitingPoolers);
+    }
+
+    public ActiveFailover withAwaitingPoolers(boolean awaiting) {
+        return new ActiveFailover(
+                kind,
+                formerPrimary,
+                startedAt,
+                cause,
+                target,
+                allowDataLoss,
+                lastFailedCandidate,
+                catchingUp,
+                awaiting ? Optional.of(true) : Optional.empty());
     }
 }

@@ -125,4 +125,10 @@ public record PrimaryRecord(
     public PrimaryRecord with(DriftStatus next) {
         return withDrift(next);
     }
+
+    /** Returns whether a switchover has yet to pause poolers. Until then, the primary runs and gets new connections. */
+    public boolean awaitsPoolers() {
+        return phase == FailoverPhase.FENCING
+                && activeFailover.flatMap(ActiveFailover::awaitingPoolers).orElse(false);
+    }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.hook.SynchronizationHook;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.Pooler;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.publication.Publication;
@@ -141,5 +142,10 @@ public record ClusterSettings(
     /** Returns the backup settings; empty unless this is a PostgreSQL cluster with backups. */
     public Optional<BackupSettings> backup() {
         return postgresql.flatMap(PostgresSettings::backup);
+    }
+
+    /** Returns the connection poolers that are paused during a switchover. */
+    public List<Pooler> poolers() {
+        return postgresql.map(PostgresSettings::poolers).orElse(List.of());
     }
 }

@@ -7,12 +7,12 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * Defines how gateways verify the nodes of a cluster whose protocol is {@link NodeProtocol#HTTPS}.
+ * Defines how a server is verified: a node of a cluster whose protocol is {@link NodeProtocol#HTTPS}, or a pooler.
  *
  * @param serverName the SNI name; certificates must match this name or the host of the node's address; default: that
  *     host
  * @param verify whether the certificate chain and name are verified; default true
- * @param ca the only trusted CA certificates, in PEM format; default: the trust store of the gateway's JVM
+ * @param ca the only trusted CA certificates, in PEM format; default: the trust store of the JVM
  */
 public record NodeTls(
         Optional<@Size(max = 253) @Pattern(regexp = NAME, message = NAME_MESSAGE) String> serverName,

@@ -55,7 +55,8 @@ public record ReadWriteRoute(
         PrimaryAvailability known =
                 record.primaryState().confirmed() ? PrimaryAvailability.CONFIRMED : PrimaryAvailability.UNCONFIRMED;
         return switch (record.phase()) {
-            case FENCING -> PrimaryAvailability.UNCONFIRMED;
+            // PgBouncer would count a held connection as a failed login when it is paused.
+            case FENCING -> record.awaitsPoolers() ? known : PrimaryAvailability.UNCONFIRMED;
             case PROMOTING -> PrimaryAvailability.PROMOTING;
             case STEADY, SUSPECTED, REPOINTING, VERIFYING, RECOVERING, BLOCKED -> known;
         };

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.topology.AdminState;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +69,25 @@ class ReadWriteRouteTest {
         assertThat(route.allowsNew(ONE)).isFalse();
         assertThat(route.allowsExisting(ONE)).isTrue();
         assertThat(route.allowsExisting(TWO)).isFalse();
+    }
+
+    @Test
+    void admitsConnectionsUntilPoolersArePaused() {
+        PrimaryRecord fencing =
+                PostgresClusterBuilder.record(new FencingToken(4, 40), "n1", FailoverPhase.FENCING, true, Set.of());
+        ActiveFailover switchover = new ActiveFailover(
+                ActiveFailover.Kind.SWITCHOVER,
+                ONE.node(),
+                Instant.EPOCH,
+                "test",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(choice(route(cluster().primary(fencing.with(Optional.of(switchover.withAwaitingPoolers(true)))))))
+                .contains(ONE);
+        assertThat(choice(route(cluster().primary(fencing.with(Optional.of(switchover))))))
+                .isEmpty();
     }
 
     @Test

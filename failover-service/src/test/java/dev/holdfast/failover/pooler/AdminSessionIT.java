@@ -1,0 +1,102 @@
+package dev.holdfast.failover.pooler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.policy.Pooler;
+import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.testing.FreePort;
+import dev.holdfast.testing.PgBouncer;
+import dev.holdfast.testing.TestCertificate;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the admin console client against a real PgBouncer. */
+class AdminSessionIT {
+
+    private static final String NO_SERVER = "host=127.0.0.1 port=1";
+
+    private final int port = FreePort.find();
+
+    private PoolerTarget target(String host, String database, Optional<NodeTls> tls) {
+        Pooler pooler = new Pooler(
+                new Endpoint(host, port),
+                PgBouncer.ADMIN,
+                Optional.of(PgBouncer.ADMIN_PASSWORD),
+                List.of(database),
+                tls);
+        return new PoolerTarget(pooler, new Endpoint("127.0.0.1", port), database);
+    }
+
+    @Test
+    void resumesAnUnusedWildcardDatabaseIdempotently() throws Exception {
+        PoolerTarget target = target("localhost", "my-db", Optional.empty());
+        try (PgBouncer bouncer = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.empty());
+                AdminSession session = new AdminSession(target, "pausing")) {
+            assertThat(AdminSession.resume(target, "pausing")).isTrue();
+            session.connect();
+            session.pause();
+
+            assertThat(AdminSession.resume(target, "pausing")).isFalse();
+
+            assertThat(bouncer.execute("pgbouncer", "RESUME \"my-db\"")).contains("is not paused");
+            assertThat(AdminSession.resume(target, "other")).isTrue();
+        }
+    }
+
+    @Test
+    void doesNotPauseDuringAServerLogin() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                PgBouncer bouncer = new PgBouncer(
+                        "127.0.0.1", port, "host=127.0.0.1 port=" + server.getLocalPort(), Optional.empty());
+                AdminSession session = new AdminSession(target("localhost", "app", Optional.empty()), "pausing")) {
+            session.connect();
+            server.setSoTimeout(30_000);
+            Process client = bouncer.client("psql", "-Xc", "SELECT 1", "app").start();
+            try (Socket _ = server.accept()) {
+                var calls = ParallelCalls.run(List.of(session), Duration.ofMillis(500), open -> {
+                    open.pause();
+                    return true;
+                });
+
+                assertThat(calls.failures()).containsValue("timed out after 500 ms");
+                assertThat(bouncer.isPaused()).isFalse();
+            } finally {
+                client.destroy();
+            }
+        }
+    }
+
+    @Test
+    void verifiesTheCertificateAgainstTheDeclaredName() throws Exception {
+        TestCertificate certificate = TestCertificate.generate("pooler", "dns:pooler.test");
+        Optional<NodeTls> trusted =
+                Optional.of(new NodeTls(Optional.empty(), true, Optional.of(certificate.certificate())));
+        try (PgBouncer _ = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.of(certificate))) {
+            assertThat(AdminSession.resume(target("pooler.test", "app", trusted), "none"))
+                    .isTrue();
+            assertThat(AdminSession.resume(target("other.test", "app", Optional.empty()), "none"))
+                    .isTrue();
+            assertThatThrownBy(() -> AdminSession.resume(target("other.test", "app", trusted), "none"))
+                    .hasMessageContaining("other.test");
+            assertThatThrownBy(() ->
+                            AdminSession.resume(target("pooler.test", "app", Optional.of(NodeTls.DEFAULT)), "none"))
+                    .hasMessageContaining("PKIX");
+        }
+    }
+
+    @Test
+    void doesNotFallBackToPlainTextIfTlsIsDeclared() throws Exception {
+        try (PgBouncer _ = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.empty())) {
+            assertThatThrownBy(
+                            () -> AdminSession.resume(target("localhost", "app", Optional.of(NodeTls.DEFAULT)), "none"))
+                    .hasMessageContaining("does not support SSL");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.policy.Pooler;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.traffic.NodeTls;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Validates the poolers of a PostgreSQL cluster, and resolves their masked passwords. */
+public final class PoolerValidator {
+
+    private static final String FIELD = "postgresql.poolers";
+
+    private PoolerValidator() {}
+
+    static void check(PostgresSettings settings, Violations violations) {
+        violations.addIf(
+                !settings.poolers().isEmpty()
+                        && settings.listeners().readWrite().isEmpty(),
+                FIELD,
+                "requires postgresql.listeners.readWrite; declare that port and point PgBouncer at it");
+        Set<Endpoint> addresses = new HashSet<>();
+        for (int i = 0; i < settings.poolers().size(); i++) {
+            Pooler pooler = settings.poolers().get(i);
+            if (pooler == null) {
+                continue;
+            }
+            String prefix = FIELD + "[" + i + "].";
+            violations.addIf(
+                    pooler.address() != null && !addresses.add(NodeValidator.normalize(pooler.address())),
+                    prefix + "address",
+                    "is declared twice; list all of its databases in one entry");
+            violations.addIf(
+                    pooler.databases() != null && pooler.databases().contains("pgbouncer"),
+                    prefix + "databases",
+                    "must not contain pgbouncer, which is the admin console; list the databases that clients use");
+            violations.addIf(
+                    pooler.tls()
+                            .flatMap(NodeTls::ca)
+                            .filter(ca -> !TrafficValidator.isPemCertificateList(ca))
+                            .isPresent(),
+                    prefix + "tls.ca",
+                    "must contain one or more PEM-encoded certificates");
+        }
+    }
+
+    /** Replaces each masked password with the one stored for the same address. Adds a violation if there is none. */
+    public static List<Pooler> resolveSecrets(List<Pooler> declared, List<Pooler> stored, Violations violations) {
+        List<Pooler> resolved = new ArrayList<>(declared);
+        for (int i = 0; i < declared.size(); i++) {
+            Pooler pooler = declared.get(i);
+            if (pooler != null && HookSecretResolver.isMasked(pooler.password())) {
+                Optional<String> password = stored.stream()
+                        .filter(before -> before.address().equals(pooler.address()))
+                        .findFirst()
+                        .flatMap(Pooler::password);
+                violations.addIf(
+                        password.isEmpty(),
+                        FIELD + "[" + i + "].password",
+                        "the masked value cannot be reused because no password is stored for this address;"
+                                + " send the full password");
+                resolved.set(i, pooler.withPassword(password));
+            }
+        }
+        return resolved;
+    }
+}

@@ -1,0 +1,51 @@
+package dev.holdfast.model.policy;
+
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A PgBouncer that connects to the cluster's read-write listener, and is paused during a switchover.
+ *
+ * @param address the admin console; a host name stands for all addresses that it resolves to
+ * @param user one of PgBouncer's {@code admin_users}
+ * @param password a secret; default: none
+ * @param databases the names by which PgBouncer's clients reach this cluster's primary
+ * @param tls present if TLS is required; otherwise TLS is used without verification if PgBouncer offers it
+ */
+public record Pooler(
+        @NotNull Endpoint address,
+
+        @NotNull @Pattern(regexp = NAME_PATTERN, message = NAME_MESSAGE)
+        String user,
+
+        Optional<@Size(min = 1, max = 1024) String> password,
+
+        @NotNull @Size(min = 1, max = 20)
+        List<@NotNull @Pattern(regexp = NAME_PATTERN, message = NAME_MESSAGE) String> databases,
+
+        Optional<@Valid NodeTls> tls) {
+
+    private static final String NAME_PATTERN = "[A-Za-z0-9_.-]{1,63}";
+    private static final String NAME_MESSAGE = "must be 1 to 63 letters, digits or any of _.-";
+
+    public Pooler withPassword(Optional<String> newPassword) {
+        return new Pooler(address, user, newPassword, databases, tls);
+    }
+
+    Pooler withMaskedSecret() {
+        return withPassword(password.map(_ -> RestartHook.MASKED));
+    }
+
+    /** Omits the password. */
+    @Override
+    public String toString() {
+        return "Pooler[address=" + address + ", user=" + user + ", databases=" + databases + "]";
+    }
+}
