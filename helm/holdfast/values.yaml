@@ -84,7 +84,7 @@ postgresDefaults:
   image: ""
   # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.
   existingSecret: ""
-  # The cluster's `postgresql` declaration: listeners, failover, parameters, backup and bootstrap.
+  # The cluster's `postgresql` declaration: listeners, failover, parameters, backup, bootstrap and poolers.
   postgresql: {}
   # An existing ReadWriteMany claim that user 10001 can write to. Every pod mounts it at
   # postgresql.backup.repository.directory.
@@ -92,6 +92,8 @@ postgresDefaults:
   # The secrets of postgresql.backup.repository, from existing Secrets: any of encryptionKey, accessKeyId and
   # secretAccessKey, each as {name, key}.
   backupSecrets: {}
+  # The passwords of postgresql.poolers, from existing Secrets: {name, key} for each user name.
+  poolerSecrets: {}
   # The cluster's health check. Empty for the default check.
   check: {}
   # Overrides by pod ordinal, each with any of zone, priority, nofailover and weight.

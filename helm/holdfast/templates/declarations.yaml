@@ -38,6 +38,13 @@ volumes:
     {{- $owner := eq $field "encryptionKey" | ternary $repository ($repository.s3 | default dict) }}
     {{- $_ := set $owner $field (printf "${%s}" $variable) }}
   {{- end }}
+  {{- range $pooler := $values.postgresql.poolers }}
+    {{- with get ($values.poolerSecrets | default dict) $pooler.user }}
+      {{- $variable := printf "DECLARED_SECRET_%d" (len $secrets) }}
+      {{- $secrets = append $secrets (dict "name" $variable "valueFrom" (dict "secretKeyRef" .)) }}
+      {{- $_ := set $pooler "password" (printf "${%s}" $variable) }}
+    {{- end }}
+  {{- end }}
   {{- $nodes := list }}
   {{- range $ordinal := until (int $values.replicas) }}
     {{- $host := printf "%s-pg-%s-%d.%s.svc" (include "holdfast.fullname" $) $id $ordinal $.Release.Namespace }}

@@ -41,6 +41,15 @@
   {{- end }}
 {{- end }}
 
+{{- /* Takes the same list as holdfast.validateNoBackupSecrets. */}}
+{{- define "holdfast.validateNoPoolerSecrets" }}
+  {{- range $index, $pooler := dig "postgresql" "poolers" list (index . 1) }}
+    {{- if $pooler.password }}
+      {{- fail (printf "%s.postgresql.poolers[%d].password would be stored in a ConfigMap; %s" (first $) $index (last $)) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- /* Takes a list: a key in postgresClusters, and that cluster with its defaults. */}}
 {{- define "holdfast.validateBackup" }}
   {{- $key := first . }}
@@ -154,6 +163,7 @@
 
 {{- range $id, $cluster := .Values.clusters }}
   {{- include "holdfast.validateNoBackupSecrets" (list (print "clusters." $id) $cluster "declare this cluster through the API") }}
+  {{- include "holdfast.validateNoPoolerSecrets" (list (print "clusters." $id) $cluster "declare this cluster through the API") }}
   {{- range $index, $node := $cluster.nodes }}
     {{- include "holdfast.validateLocality" (list $ (printf "clusters.%s.nodes[%d]" $id $index) $node) }}
     {{- $port := splitList ":" $node.address | last | atoi }}
@@ -194,6 +204,7 @@
   {{- end }}
   {{- include "holdfast.validateResources" (list $key $cluster.resources) }}
   {{- include "holdfast.validateBackup" (list $key $cluster) }}
+  {{- include "holdfast.validateNoPoolerSecrets" (list $key $cluster (printf "use %s.poolerSecrets" $key)) }}
   {{- if gt (len $cluster.nodes) (int $cluster.replicas) }}
     {{- fail (printf "%s.nodes must not have more entries than replicas (got %d, %v)" $key (len $cluster.nodes) $cluster.replicas) }}
   {{- end }}

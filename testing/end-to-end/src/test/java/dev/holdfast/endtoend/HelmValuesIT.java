@@ -142,6 +142,24 @@ class HelmValuesIT {
     }
 
     @Test
+    void takesPoolerPasswordsOnlyFromSecrets(@TempDir Path directory) throws Exception {
+        Path values = Files.writeString(directory.resolve("values.yaml"), """
+                postgresClusters:
+                  db:
+                    postgresql: {poolers: [{address: "pooler:6432", user: admin, databases: [app]}]}
+                    poolerSecrets: {admin: {name: pooler, key: password}}
+                """);
+        String command = TEMPLATE + "-f '" + values + "'";
+
+        assertThat(SHELL.run(command))
+                .contains("password: ${DECLARED_SECRET_0}")
+                .containsIgnoringWhitespaces("DECLARED_SECRET_0 valueFrom: secretKeyRef: key: password name: pooler");
+        assertThat(SHELL.attempt(command + " --set 'postgresClusters.db.postgresql.poolers[0].password=x'")
+                        .errors())
+                .contains("use postgresClusters.db.poolerSecrets");
+    }
+
+    @Test
     void declaresDrPlansAtFailoverService() throws Exception {
         String plan = TEMPLATE + "--set networkPolicy.enabled=true,drPlans.lost.objectives.rto=1m"
                 + " --set 'drPlans.lost.steps[0].http.url=https://example.com'";
