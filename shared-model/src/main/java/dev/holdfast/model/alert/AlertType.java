@@ -135,10 +135,10 @@ public enum AlertType {
     public List<List<String>> labelKeys() {
         List<String> node = List.of(Signal.CLUSTER, Signal.NODE, Signal.REGION);
         return switch (this) {
-            case NODE_DOWN, REPLICATION_LAG, DISK_SPACE_LOW -> List.of(node);
+            case NODE_DOWN, REPLICATION_LAG -> List.of(node);
             case REGION_DOWN -> List.of(List.of(Signal.REGION));
-            case CLUSTER_DOWN,
-                    REDUNDANCY_LOST,
+            case CLUSTER_DOWN -> List.of(List.of(Signal.CLUSTER), List.of(Signal.CLUSTER, Signal.COMPONENT));
+case REDUNDANCY_LOST,
                     FAILOVER_BLOCKED,
                     FAILOVER_NOT_READY,
                     DURABILITY_WEAKENED,
@@ -146,7 +146,7 @@ public enum AlertType {
                     BACKUP_FAILING,
                     VERIFICATION_FAILED -> List.of(List.of(Signal.CLUSTER));
             case NO_OBSERVER_QUORUM -> List.of(List.of());
-            case CERTIFICATE_EXPIRING -> List.of(node, List.of(Signal.COMPONENT));
+            case CERTIFICATE_EXPIRING, DISK_SPACE_LOW -> List.of(node, List.of(Signal.COMPONENT));
             case DRILL_OBJECTIVE_MISSED -> List.of(List.of(Signal.PLAN));
             case CONTROL_PLANE_DEGRADED, STORE_UNAVAILABLE -> List.of(List.of(Signal.COMPONENT));
         };
