@@ -138,7 +138,7 @@ public enum AlertType {
             case NODE_DOWN, REPLICATION_LAG -> List.of(node);
             case REGION_DOWN -> List.of(List.of(Signal.REGION));
             case CLUSTER_DOWN -> List.of(List.of(Signal.CLUSTER), List.of(Signal.CLUSTER, Signal.COMPONENT));
-case REDUNDANCY_LOST,
+            case REDUNDANCY_LOST,
                     FAILOVER_BLOCKED,
                     FAILOVER_NOT_READY,
                     DURABILITY_WEAKENED,

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.storecluster.api;
 
-import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.Member;
@@ -10,6 +9,7 @@ import dev.holdfast.failover.storecluster.decision.StoreRecord;
 import dev.holdfast.failover.storecluster.decision.StoreStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -60,7 +60,8 @@ public record StoreView(
      */
     public record StoreNodeView(
             NodeId id,
-            RegionId region, ZoneId zone,
+            RegionId region,
+            ZoneId zone,
             String state,
             Optional<AgentReport.Role> role,
             Optional<NodeId> upstream,
@@ -89,7 +90,8 @@ public record StoreView(
         Optional<AgentReport> running = report.filter(known -> known.postgres() == AgentReport.Postgres.RUNNING);
         return new StoreNodeView(
                 member.id(),
-                member.region(), member.zone(),
+                member.region(),
+                member.zone(),
                 report.map(known -> known.postgres().name()).orElse("UNREACHABLE"),
                 running.map(AgentReport::role),
                 running.flatMap(AgentReport::upstream),

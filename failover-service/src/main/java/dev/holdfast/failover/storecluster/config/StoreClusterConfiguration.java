@@ -1,9 +1,8 @@
 package dev.holdfast.failover.storecluster.config;
 
-import org.jspecify.annotations.Nullable;
-import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.failover.client.KubernetesClients;
 import dev.holdfast.failover.primary.FailoverClients;
+import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.failover.storecluster.StoreAgents;
 import dev.holdfast.failover.storecluster.StoreJournal;
 import dev.holdfast.failover.storecluster.StoreReconciler;
@@ -21,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -69,7 +69,8 @@ class StoreClusterConfiguration {
 
     /** Without this bean, readiness reports the effect of a site's loss on the store as unknown. */
     @Bean
-    @Nullable StorePlacement storePlacement(StoreClusterSettings settings) {
+    @Nullable
+    StorePlacement storePlacement(StoreClusterSettings settings) {
         return settings.hasPlacement() ? new StorePlacement(settings.members()) : null;
     }
 

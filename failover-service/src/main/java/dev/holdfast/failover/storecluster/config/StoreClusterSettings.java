@@ -126,7 +126,9 @@ record StoreClusterSettings(
 
     /** Returns whether every node has a region and a zone other than the default. */
     boolean hasPlacement() {
-        return nodes.stream().noneMatch(node -> node.region().value().equals("unknown") || node.zone().value().equals("unknown"));
+        return nodes.stream()
+                .noneMatch(node -> node.region().value().equals("unknown")
+                        || node.zone().value().equals("unknown"));
     }
 
     NodeAddresses addresses() {
