@@ -89,7 +89,8 @@ abstract class ClusterPrimaryContract extends ImportContract {
                 Optional.of(NODE_2),
                 Optional.of("no other way"),
                 Optional.empty(),
-                Optional.of(new ActiveFailover.CatchingUp(NODE_2, Optional.of(NODE_1), new Lsn(42))));
+                Optional.of(new ActiveFailover.CatchingUp(NODE_2, Optional.of(NODE_1), new Lsn(42))),
+                Optional.of(true));
         return record.with(record.primaryState()
                         .withLease(Optional.of(
                                 new PrimaryState.Lease(Duration.ofSeconds(10), true, Optional.of(SOME_TIME)))))
