@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.failover;
 
+import dev.holdfast.endtoend.SystemCommand;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.benchmarks.ExternalPrograms;
@@ -28,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A Patroni cluster set up from Debian packages as its documentation describes: etcd, HAProxy with Patroni health
- * checks, default timings, and synchronous replication, without which it may lose acknowledged writes.
+ * checks, and synchronous replication, without which it may lose acknowledged writes.
  */
 final class PatroniCluster implements ClusterUnderTest {
 
@@ -47,7 +48,7 @@ final class PatroniCluster implements ClusterUnderTest {
 
     private static final Path PATRONICTL = Path.of("/usr/bin/patronictl");
 
-    private static final Path ETCD = Path.of("/usr/bin/etcd");
+    private static final Path ETCD = SystemCommand.find("etcd").orElse(Path.of("/usr/bin/etcd"));
 
     private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
 
@@ -65,13 +66,24 @@ final class PatroniCluster implements ClusterUnderTest {
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
     private final Path directory;
+    private final Timings timings;
     private final int listener = FreePort.find();
     private final int etcdPort = FreePort.find();
     private final Map<String, NetworkNamespace> networks = new LinkedHashMap<>();
     private final Map<String, Process> agents = new HashMap<>();
     private final List<Process> supportProcesses = new ArrayList<>();
 
-    private PatroniCluster(Path directory) throws IOException {
+    /** Patroni's timeouts in seconds, and the options of HAProxy's health check. */
+    record Timings(int ttl, int loopWait, int retryTimeout, String check) {
+
+        static final Timings DEFAULT = new Timings(30, 10, 10, "inter 3s fall 3 rise 2");
+
+        /** The minimum values in the Patroni manual, "Dynamic Configuration Settings". */
+        static final Timings TUNED = new Timings(20, 1, 3, "inter 500ms fall 2 rise 1");
+    }
+
+    private PatroniCluster(Path directory, Timings timings) throws IOException {
+        this.timings = timings;
         this.directory = directory;
     }
 
@@ -82,7 +94,11 @@ final class PatroniCluster implements ClusterUnderTest {
     }
 
     static PatroniCluster start(Path directory) throws Exception {
-        PatroniCluster patroni = new PatroniCluster(Files.createDirectories(directory));
+        return start(directory, Timings.DEFAULT);
+    }
+
+    static PatroniCluster start(Path directory, Timings timings) throws Exception {
+        PatroniCluster patroni = new PatroniCluster(Files.createDirectories(directory), timings);
         try {
             patroni.start();
             return patroni;
@@ -143,7 +159,7 @@ final class PatroniCluster implements ClusterUnderTest {
                 "bootstrap",
                 Map.of(
                         "dcs",
-                        Map.of("synchronous_mode", true, "postgresql", Map.of("use_pg_rewind", true)),
+                        Map.of("ttl", timings.ttl(), "loop_wait", timings.loopWait(), "retry_timeout", timings.retryTimeout(), "synchronous_mode", true, "postgresql", Map.of("use_pg_rewind", true)),
                         "pg_hba",
                         List.of(
                                 "host all all 0.0.0.0/0 scram-sha-256",
@@ -184,8 +200,8 @@ final class PatroniCluster implements ClusterUnderTest {
                   bind 127.0.0.1:%d
                   option httpchk OPTIONS /primary
                   http-check expect status 200
-                  default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions
-                """.formatted(listener));
+                  default-server %s on-marked-down shutdown-sessions
+                """.formatted(listener, timings.check()));
         networks.forEach((node, network) -> text.append("  server %s %s:%d maxconn 100 check port %d%n"
                 .formatted(node, network.innerAddress(), SERVER_PORT, API_PORT)));
         return text.toString();

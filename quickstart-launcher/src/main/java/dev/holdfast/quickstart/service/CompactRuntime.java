@@ -1,5 +1,6 @@
 package dev.holdfast.quickstart.service;
 
+import java.util.SequencedMap;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.data.FileTree;
@@ -122,11 +123,24 @@ public final class CompactRuntime {
         return new CombinedServices.Service(module, service.mainClass(), isolated);
     }
 
-    List<String> combinedCommand() {
+    /**
+     * Returns the environment variables of {@link #combinedCommand}.
+     *
+     * @param settings the Spring properties of each service by module name, in start order
+     */
+    public Map<String, String> combinedEnvironment(SequencedMap<String, Map<String, Object>> settings) {
+        List<CombinedServices.Service> isolated = new ArrayList<>();
+        settings.forEach((module, properties) -> isolated.add(toIsolatedService(module, properties)));
+        return Map.of(CombinedServices.VARIABLE, JSON.writeValueAsString(isolated));
+    }
+
+    /** Returns the command that runs the four services. Its working directory must be the data directory. */
+    public List<String> combinedCommand() {
         return command(Services.COMBINED, List.of("-Xms192m", "-Xmn48m", "-Xmx512m"), CombinedServices.class.getName());
     }
 
-    List<String> agentCommand() {
+    /** Returns the command that runs an agent. Its working directory must be the data directory. */
+    public List<String> agentCommand() {
         return command(
                 Services.AGENT,
                 List.of("-Xms40m", "-Xmn12m", "-Xmx96m", "-Dspring.aot.enabled=true"),

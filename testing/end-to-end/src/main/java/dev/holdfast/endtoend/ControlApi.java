@@ -35,7 +35,7 @@ public final class ControlApi {
     private final String token;
     private final HttpClient http;
 
-    ControlApi(String baseUrl, String token) {
+    public ControlApi(String baseUrl, String token) {
         this(baseUrl, token, Http.CLIENT);
     }
 
@@ -58,12 +58,12 @@ public final class ControlApi {
         return requireSuccess(send("POST", path, Optional.empty()));
     }
 
-    JsonNode post(String path, String json) throws IOException, InterruptedException {
+    public JsonNode post(String path, String json) throws IOException, InterruptedException {
         return requireSuccess(send("POST", path, Optional.of(json)));
     }
 
-    public void put(String path, String json) throws IOException, InterruptedException {
-        requireSuccess(send("PUT", path, Optional.of(json)));
+    public JsonNode put(String path, String json) throws IOException, InterruptedException {
+        return requireSuccess(send("PUT", path, Optional.of(json)));
     }
 
     /**
@@ -132,7 +132,7 @@ public final class ControlApi {
     }
 
     /** Returns the sorted IDs of the voting observers. */
-    List<String> votingObservers() throws IOException, InterruptedException {
+    public List<String> votingObservers() throws IOException, InterruptedException {
         List<String> voting = new ArrayList<>();
         for (JsonNode observer : get("/api/v1/observers")) {
             if (observer.path("votes").asBoolean()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 /** Sends plain HTTP requests to nodes and gateways. */
 public final class Http {
 
-    static final HttpClient CLIENT = HttpClient.newBuilder()
+    public static final HttpClient CLIENT = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5))
             .executor(Executors.newVirtualThreadPerTaskExecutor())

@@ -20,7 +20,7 @@ public record LoadReport(List<Outcome> outcomes) {
         return outcomes.stream().filter(Outcome::isError).toList();
     }
 
-    double errorRate() {
+    public double errorRate() {
         return (double) errors().size() / outcomes.size();
     }
 

@@ -22,6 +22,9 @@ public final class NetworkNamespace implements AutoCloseable {
     /** An unused MAC address. Frames sent to it are dropped silently, as they are behind a failed switch. */
     private static final String BLACKHOLE_MAC = "02:00:00:00:00:01";
 
+    /** A next hop that resolves to {@link #BLACKHOLE_MAC}. A blackhole route would report an error to the sender. */
+    private static final String BLACKHOLE_ROUTER = "169.254.0.1";
+
     private static final String INNER_DEVICE = "eth0";
 
     /** Closed by a shutdown hook. Otherwise, namespaces would remain on the host when a signal terminates the JVM. */
@@ -161,6 +164,27 @@ public final class NetworkNamespace implements AutoCloseable {
         ip("-n", name, "neighbour", "delete", outerAddress, "dev", INNER_DEVICE);
     }
 
+    /** Starts dropping the packets to another namespace. The opposite direction and the host are not affected. */
+    public void dropPacketsTo(NetworkNamespace other) throws IOException {
+        ip("-n", name, "neighbour", "replace", BLACKHOLE_ROUTER, "lladdr", BLACKHOLE_MAC, "dev", INNER_DEVICE);
+        ip("-n", name, "route", "replace", other.innerAddress, "via", BLACKHOLE_ROUTER, "dev", INNER_DEVICE, "onlink");
+    }
+
+    /** Undoes every {@link #dropPacketsTo}. */
+    public void restoreRoutes() throws IOException {
+        ip("-n", name, "route", "flush", "via", BLACKHOLE_ROUTER);
+    }
+
+    /** Kills every process in the namespace, including those that are forked meanwhile. */
+    public void killProcesses() throws IOException {
+        for (String pids = ip("netns", "pids", name); !pids.isBlank(); pids = ip("netns", "pids", name)) {
+            pids.lines()
+                    .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                    .toList()
+                    .forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
     /**
      * Runs the task on a thread in the namespace and waits for it. A connection stays in the namespace in which it was
      * opened, whichever thread uses it.
@@ -201,18 +225,7 @@ public final class NetworkNamespace implements AutoCloseable {
         }
     }
 
-    private static void ip(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of("ip"));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        try {
-            if (process.waitFor() != 0) {
-                throw new IOException(String.join(" ", command) + ": " + output.strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(e);
-        }
+    private static String ip(String... arguments) throws IOException {
+        return SystemCommand.run("ip", arguments);
     }
 }

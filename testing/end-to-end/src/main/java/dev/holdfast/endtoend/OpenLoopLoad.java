@@ -1,5 +1,7 @@
 package dev.holdfast.endtoend;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -27,16 +29,16 @@ public final class OpenLoopLoad implements AutoCloseable {
     private static final double MIN_SENT_FRACTION = 0.98;
 
     private final long intervalNanos;
-    private final HttpRequest request;
+    private final List<HttpRequest> requests;
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
     private final AtomicLong sent = new AtomicLong();
     private final long startNanos = System.nanoTime();
     private final Thread pacer;
     private volatile boolean stopped;
 
-    private OpenLoopLoad(URI target, int rate) {
+    private OpenLoopLoad(List<String> gateways, int rate) {
         this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate;
-        this.request = HttpRequest.newBuilder(target).GET().build();
+        this.requests = gateways.stream().map(gateway -> HttpRequest.newBuilder(URI.create(gateway + "/")).build()).toList();
         this.pacer = Thread.ofPlatform().name("load").unstarted(this::pace);
     }
 
@@ -52,7 +54,15 @@ public final class OpenLoopLoad implements AutoCloseable {
 
     /** Starts sending {@code rate} requests per second to the gateway at that URL. */
     static OpenLoopLoad start(String gateway, int rate) {
-        OpenLoopLoad load = new OpenLoopLoad(URI.create(gateway + "/"), rate);
+        return start(List.of(gateway), rate);
+    }
+
+    /**
+     * Starts sending {@code rate} requests per second to the gateways in turn. A request moves to the next gateway if
+     * its connection fails or there is no response within an equal share of the timeout. Error responses are final.
+     */
+    public static OpenLoopLoad start(List<String> gateways, int rate) {
+        OpenLoopLoad load = new OpenLoopLoad(gateways, rate);
         load.pacer.start();
         return load;
     }
@@ -110,10 +120,7 @@ public final class OpenLoopLoad implements AutoCloseable {
 
     /** The timeout covers the whole response. The HTTP client's own timeout would cover only the headers. */
     private void send(long due, Instant scheduledAt) {
-        sent.incrementAndGet();
-        var _ = Http.CLIENT
-                .sendAsync(request, BodyHandlers.ofString())
-                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        var _ = attempt(sent.getAndIncrement(), requests.size() - 1)
                 .whenComplete((response, failure) -> {
                     Duration latency = Duration.ofNanos(System.nanoTime() - due);
                     outcomes.add(
@@ -121,6 +128,13 @@ public final class OpenLoopLoad implements AutoCloseable {
                                     ? outcome(scheduledAt, latency, response)
                                     : new Outcome(scheduledAt, latency, 0, "", String.valueOf(failure)));
                 });
+    }
+
+    private CompletableFuture<HttpResponse<String>> attempt(long number, int retries) {
+        CompletableFuture<HttpResponse<String>> response = Http.CLIENT
+                .sendAsync(requests.get(Math.floorMod(number, requests.size())), BodyHandlers.ofString())
+                .orTimeout(TIMEOUT.toMillis() / requests.size(), TimeUnit.MILLISECONDS);
+        return retries == 0 ? response : response.exceptionallyCompose(_ -> attempt(number + 1, retries - 1));
     }
 
     private static Outcome outcome(Instant scheduledAt, Duration latency, HttpResponse<String> response) {

@@ -165,7 +165,7 @@ public final class RunningQuickstart implements AutoCloseable {
     }
 
     /** Returns the root of the repository. */
-    static Path home() {
+    public static Path home() {
         return Path.of(System.getProperty("holdfast.home", ".."))
                 .toAbsolutePath()
                 .normalize();
@@ -355,7 +355,7 @@ public final class RunningQuickstart implements AutoCloseable {
                 .until(() -> pid(name).filter(pid -> pid != previousPid).isPresent());
     }
 
-    static void signal(String signal, long pid) throws IOException, InterruptedException {
+    public static void signal(String signal, long pid) throws IOException, InterruptedException {
         int result = new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid))
                 .inheritIO()
                 .start()

@@ -1,0 +1,128 @@
+package dev.holdfast.benchmarks.chaos;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import dev.holdfast.endtoend.site.ThreeSites;
+import dev.holdfast.endtoend.site.SiteProcess;
+import dev.holdfast.endtoend.site.SiteTraffic;
+import dev.holdfast.endtoend.site.History;
+import dev.holdfast.benchmarks.Benchmark;
+import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.MarkdownTable;
+import dev.holdfast.benchmarks.ResultLine;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+import dev.holdfast.benchmarks.chaos.ChaosSchedule.Round;
+
+/** Injects the rounds of a {@link ChaosSchedule} under load, and then checks the clients' history. */
+@Command(name = "chaos.sh", sortOptions = false, mixinStandardHelpOptions = true,
+        description = "Injects random faults into three sites, and checks that no acknowledged write is lost.")
+final class ChaosBenchmark extends Benchmark {
+
+    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Determines the sequence of faults (default: ${DEFAULT-VALUE}).")
+    private long seed;
+
+    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "30m", converter = DurationConverter.class,
+            description = "Time after which no further fault starts, such as 90s or 2h (default: ${DEFAULT-VALUE}).")
+    private Duration duration = Duration.ZERO;
+
+    @Option(names = "--disable-fencing", description = "Test the checker: first partition the primary and let it acknowledge writes alone. The run must fail.")
+    private boolean disableFencing;
+
+    /** A round that has run, including its recovery. Times are {@link System#nanoTime} values. */
+    private record CompletedRound(Round round, long startedAt, long endedAt, boolean stuck) {}
+
+    static final class DurationConverter implements ITypeConverter<Duration> {
+
+        @Override
+        public Duration convert(String value) {
+            if (!value.matches("\\d{1,6}[smh]")) {
+                throw new TypeConversionException("must be a number followed by s, m or h (got " + value + ")");
+            }
+            return Duration.parse("PT" + value);
+        }
+    }
+
+    private ChaosBenchmark() {}
+
+    public static void main(String[] arguments) {
+        execute(new ChaosBenchmark(), arguments);
+    }
+
+    @Override
+    protected Optional<String> missingPrerequisite() {
+        return ThreeSites.unavailableReason();
+    }
+
+    @Override
+    protected BenchmarkResult measure(Path data) throws Exception {
+        SiteTraffic.Commit commit = disableFencing ? SiteTraffic.Commit.LOCAL : SiteTraffic.Commit.QUORUM;
+        try (ThreeSites installation = ThreeSites.start(data.resolve("holdfast"), ThreeSites.Storage.SMALL_DISKS);
+                SiteTraffic traffic = SiteTraffic.start(installation, commit)) {
+            ChaosSchedule schedule = new ChaosSchedule(seed);
+            List<CompletedRound> rounds = new ArrayList<>();
+            rounds.add(run(disableFencing ? unfencedPrimary(installation) : schedule.next(), installation, traffic));
+            while (!rounds.getLast().stuck() && System.nanoTime() - rounds.getFirst().startedAt() < duration.toNanos()) {
+                rounds.add(run(schedule.next(), installation, traffic));
+            }
+            return summarize(rounds, traffic.finish());
+        }
+    }
+
+    /** Pauses the agent of the partitioned primary, which would otherwise stop its server. */
+    private static Round unfencedPrimary(ThreeSites installation) throws IOException, InterruptedException {
+        int site = installation.primarySite(SiteProcess.DATABASE).number();
+        return new Round(List.of(new ChaosFault.Partition(site), new ChaosFault.PauseAgent(site, SiteProcess.DATABASE)), Duration.ofSeconds(30));
+    }
+
+    private static CompletedRound run(Round round, ThreeSites installation, SiteTraffic traffic) throws IOException, InterruptedException {
+        System.out.println(Instant.now() + " " + round.faults() + " for " + round.duration().toSeconds() + " s");
+        long startedAt = System.nanoTime();
+        for (ChaosFault fault : round.faults()) {
+            fault.inject(installation);
+        }
+        TimeUnit.NANOSECONDS.sleep(round.duration().toNanos());
+        Optional<String> stuck = installation.repair();
+        if (stuck.isEmpty() && !traffic.awaitWrites()) {
+            stuck = Optional.of("the installation reports that it is healthy, but writes are not acknowledged");
+        }
+        stuck.ifPresent(reason -> System.out.println("stuck: " + reason));
+        return new CompletedRound(round, startedAt, System.nanoTime(), stuck.isPresent());
+    }
+
+    private BenchmarkResult summarize(List<CompletedRound> rounds, SiteTraffic.Result result) {
+        History sql = result.database().throughGateways();
+        MarkdownTable table = new MarkdownTable("Faults", "Duration (s)", "SQL outage (ms)", "Store outage (ms)");
+        for (CompletedRound each : rounds) {
+            table.row(each.round().faults(), each.round().duration().toSeconds(),
+                    sql.longestOutage(each.startedAt(), each.endedAt()).toMillis(),
+                    result.store().longestOutage(each.startedAt(), each.endedAt()).toMillis());
+        }
+        result.lostRows().stream().limit(3).forEach(write -> System.out.println("lost row: " + write));
+        result.lostRevisions().stream().limit(3).forEach(write -> System.out.println("lost revision: " + write));
+        result.splitBrain().stream().limit(3).forEach(write -> System.out.println("split brain: " + write));
+        System.out.println("HTTP: " + result.http());
+        long from = rounds.getFirst().startedAt();
+        long to = rounds.getLast().endedAt();
+        boolean stuck = rounds.getLast().stuck();
+        ResultLine line = new ResultLine()
+                .add("seed", seed)
+                .add("rounds", rounds.size())
+                .add("acknowledged", result.acknowledged())
+                .add("lost", (long) result.lostRows().size() + result.lostRevisions().size())
+                .add("split_brain", result.splitBrain().size())
+                .add("stuck", stuck ? 1 : 0)
+                .add("sql_availability", 100 * sql.availability(from, to))
+                .add("store_availability", 100 * result.store().availability(from, to))
+                .add("http_availability", 100 * (1 - result.http().errorRate()));
+        return new BenchmarkResult(table, List.of(), line, result.isValid() && !stuck);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.benchmarks.chaos;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,334 @@
+package dev.holdfast.endtoend.site;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ExecutionException;
+import tools.jackson.databind.JsonNode;
+import org.awaitility.core.ConditionTimeoutException;
+import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.Secrets;
+import dev.holdfast.quickstart.process.ProcessSupervisor;
+import dev.holdfast.quickstart.process.ProcessFailedException;
+import dev.holdfast.endtoend.NetworkNamespace;
+import dev.holdfast.endtoend.ControlApi;
+import dev.holdfast.endtoend.DatabaseNode;
+import dev.holdfast.endtoend.RunningQuickstart;
+import dev.holdfast.endtoend.SystemCommand;
+import static org.awaitility.Awaitility.await;
+import org.awaitility.core.ThrowingRunnable;
+
+/**
+ * An installation without a single point of failure: three network namespaces that each run every {@link SiteProcess}.
+ * Partitions separate the sites from one another. Clients run on the host and reach every site, so they also test the
+ * minority side. Only one thread may inject and repair faults.
+ */
+public final class ThreeSites implements AutoCloseable {
+
+    public static final int COUNT = 3;
+
+    /** Higher than the namespace numbers of the other fixtures. */
+    private static final int NETWORK_OFFSET = 30;
+
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(8);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
+    private static final String DATABASE_PATH = "/api/v1/clusters/db";
+    private static final String STORE_PATH = "/api/v1/store";
+
+    static final List<SiteProcess> CLUSTERS = List.of(SiteProcess.STORE, SiteProcess.DATABASE);
+
+    private final List<Site> sites = new ArrayList<>();
+    private final Map<String, SmallDisk> disks = new HashMap<>();
+    private final List<DatabaseNode> paused = new ArrayList<>();
+    private final DataDirectory data;
+    private final Secrets secrets;
+    private final ProcessSupervisor supervisor;
+    private final String password;
+
+    /** Where the processes keep their data. */
+    public enum Storage {
+        HOST_DISK,
+        /** A {@link SmallDisk} for each process, which {@link ThreeSites#fillDisk} requires. */
+        SMALL_DISKS
+    }
+
+    private ThreeSites(Path directory) throws IOException {
+        data = DataDirectory.open(directory);
+        secrets = Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
+        password = secrets.get(Secrets.DATABASE);
+        supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
+    }
+
+    /** Returns why the installation cannot run on this machine, or empty if it can. */
+    public static Optional<String> unavailableReason() {
+        return SystemCommand.find("etcd").isEmpty()
+                ? Optional.of("etcd is not on the PATH; run: apt-get install etcd-server")
+                : NetworkNamespace.unavailableReason();
+    }
+
+    /** Starts the installation in a new directory, and waits until everything is healthy. */
+    public static ThreeSites start(Path directory, Storage storage) throws Exception {
+        ThreeSites installation = new ThreeSites(directory);
+        try {
+            installation.start(storage);
+        } catch (Exception e) {
+            installation.close();
+            throw e;
+        }
+        return installation;
+    }
+
+    private void start(Storage storage) throws Exception {
+        for (int number = 1; number <= COUNT; number++) {
+            sites.add(new Site(number, NetworkNamespace.create(NETWORK_OFFSET + number)));
+        }
+        SiteConfiguration configuration = new SiteConfiguration(sites, data, secrets);
+        for (SiteProcess process : SiteProcess.values()) {
+            for (Site site : sites) {
+                String name = process.nameIn(site.number());
+                if (storage == Storage.SMALL_DISKS) {
+                    disks.put(name, SmallDisk.mount(data.subdirectory(name)));
+                }
+                supervisor.start(configuration.define(site, process));
+            }
+        }
+        for (String name : supervisor.names()) {
+            supervisor.awaitReady(name, START_TIMEOUT);
+        }
+        ControlApi control = control(site(1));
+        retry("the topology is declared", () -> {
+            control.put("/api/v1/regions/" + SiteConfiguration.REGION, SiteConfiguration.regionDeclaration(sites, "Local"));
+            control.put("/api/v1/clusters/sample", configuration.httpDeclaration());
+            control.put(DATABASE_PATH, configuration.databaseDeclaration());
+        });
+        awaitHealthy();
+    }
+
+    public List<Site> sites() {
+        return List.copyOf(sites);
+    }
+
+    /** Returns the site with that number, from 1 to {@link #COUNT}. */
+    public Site site(int number) {
+        return sites.get(number - 1);
+    }
+
+    ControlApi control(Site site) throws IOException {
+        return new ControlApi(site.url(SiteConfiguration.CONTROL_PORT), secrets.get(Secrets.ADMIN));
+    }
+
+    /** Returns the password of all database users. */
+    String password() {
+        return password;
+    }
+
+    /** Connects as the superuser to the primary of the store or the database, which must be in one of these sites. */
+    Connection connectToPrimary(List<Site> hosts, SiteProcess cluster) throws SQLException {
+        return DriverManager.getConnection(
+                SiteConfiguration.jdbcUrl(hosts, cluster.port()) + "?targetServerType=primary&hostRecheckSeconds=0&socketTimeout=30",
+                SiteConfiguration.SUPERUSER,
+                password);
+    }
+
+    /** Returns the site of the recorded primary of {@link SiteProcess#STORE} or {@link SiteProcess#DATABASE}. */
+    public Site primarySite(SiteProcess cluster) throws IOException, InterruptedException {
+        String primary = status(cluster).path("primary").asString("");
+        return sites.stream()
+                .filter(site -> cluster.nameIn(site.number()).equals(primary))
+                .findFirst()
+                .orElseThrow(() -> new IOException(cluster + " has no primary"));
+    }
+
+    private JsonNode status(SiteProcess cluster) throws IOException, InterruptedException {
+        return control(site(1)).get(cluster == SiteProcess.STORE ? STORE_PATH : DATABASE_PATH + "/primary");
+    }
+
+    /** Returns the site whose failover-service holds the lease of the application's database. */
+    Site controllerSite() throws SQLException {
+        try (Connection connection = connectToPrimary(sites, SiteProcess.STORE);
+                Statement statement = connection.createStatement();
+                ResultSet holder = statement.executeQuery("SELECT split_part(holder, ' ', 2)::bigint FROM lease WHERE name = 'primary-db'")) {
+            holder.next();
+            Optional<Long> pid = Optional.of(holder.getLong(1));
+            return sites.stream()
+                    .filter(site -> supervisor.pid(SiteProcess.SERVICES.nameIn(site.number())).equals(pid))
+                    .findFirst()
+                    .orElseThrow(() -> new SQLException("no running process holds the lease primary-db"));
+        }
+    }
+
+    /** Switches both primaries over to the site of the active controller, and returns that site. */
+    public Site colocatePrimariesWithController() throws IOException, InterruptedException {
+        // The lease can move during a switchover of the store, so every attempt reads it again.
+        retry("both primaries are in the controller's site", () -> {
+            requireHealthy();
+            Site target = controllerSite();
+            for (SiteProcess cluster : CLUSTERS) {
+                if (!primarySite(cluster).equals(target)) {
+                    String node = cluster.nameIn(target.number());
+                    String path = cluster == SiteProcess.STORE ? STORE_PATH : DATABASE_PATH;
+                    control(target).post(path + "/switchover", "{\"target\": \"" + node + "\"}");
+                    throw new AssertionError(node + " is not the primary yet");
+                }
+            }
+        });
+        return primarySite(SiteProcess.DATABASE);
+    }
+
+    /** Returns a handle that signals the process together with its PostgreSQL server, if it has one. */
+    public DatabaseNode node(Site site, SiteProcess process) {
+        String name = process.nameIn(site.number());
+        return new DatabaseNode(() -> supervisor.pid(name), data.file(name).resolve("data"));
+    }
+
+    /** Suspends the process and its PostgreSQL server. */
+    public void pause(Site site, SiteProcess process) throws IOException, InterruptedException {
+        paused.add(node(site, process));
+        paused.getLast().freeze();
+    }
+
+    /** Suspends an agent, while its PostgreSQL server keeps running. */
+    public void pauseAgent(Site site, SiteProcess cluster) throws IOException, InterruptedException {
+        paused.add(node(site, cluster));
+        RunningQuickstart.signal("STOP", paused.getLast().agent().get().orElseThrow());
+    }
+
+    public void fillDisk(Site site, SiteProcess process) throws IOException {
+        Objects.requireNonNull(disks.get(process.nameIn(site.number())), "storage must be SMALL_DISKS").fill();
+    }
+
+    /** Drops all packets between the site and the two others. */
+    public void partition(Site site) throws IOException {
+        for (Site other : sites) {
+            if (!other.equals(site)) {
+                site.network().dropPacketsTo(other.network());
+                other.network().dropPacketsTo(site.network());
+            }
+        }
+    }
+
+    /**
+     * Ends all faults, restarts exited processes as a service manager would, and waits until everything is healthy. It
+     * also acknowledges the failovers, so that flap protection does not block the next one.
+     *
+     * @return why the installation did not recover, or empty if it did
+     */
+    public Optional<String> repair() throws IOException, InterruptedException {
+        for (Site site : sites) {
+            site.network().restoreRoutes();
+        }
+        for (SmallDisk disk : disks.values()) {
+            disk.free();
+        }
+        while (!paused.isEmpty()) {
+            paused.removeLast().thaw();
+        }
+        // In parallel, because the readiness of one process can depend on another.
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Boolean>> restarts = supervisor.names().stream()
+                    .map(name -> executor.submit(() -> ensureReady(name)))
+                    .toList();
+            for (Future<Boolean> restart : restarts) {
+                restart.get();
+            }
+            awaitHealthy();
+            return Optional.empty();
+        } catch (ExecutionException | ConditionTimeoutException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns whether the process had to be restarted. */
+    private boolean ensureReady(String name) throws IOException, InterruptedException, ProcessFailedException {
+        boolean exited = supervisor.pid(name).isEmpty();
+        if (exited) {
+            supervisor.restart(name, RECOVERY_TIMEOUT);
+        } else {
+            supervisor.awaitReady(name, RECOVERY_TIMEOUT);
+        }
+        return exited;
+    }
+
+    private void awaitHealthy() {
+        retry("the failovers are acknowledged", () -> control(site(1)).post(DATABASE_PATH + "/failover/acknowledge"));
+        retry("the installation is healthy", this::requireHealthy);
+    }
+
+    private void requireHealthy() throws IOException, InterruptedException, SQLException {
+        for (SiteProcess cluster : CLUSTERS) {
+            JsonNode status = status(cluster);
+            require(status.path("phase").asString("").equals("STEADY"), cluster + " is not steady: " + status);
+            JsonNode readiness = cluster == SiteProcess.STORE ? status.path("readiness") : control(site(1)).get(DATABASE_PATH + "/readiness");
+            require(readiness.path("status").asString("").equals("READY"), cluster + " is not ready: " + readiness);
+            try (Connection connection = connectToPrimary(List.of(primarySite(cluster)), cluster);
+                    Statement statement = connection.createStatement();
+                    ResultSet standbys = statement.executeQuery("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'quorum'")) {
+                require(standbys.next() && standbys.getInt(1) == COUNT - 1, cluster + " lacks a synchronous standby");
+            }
+        }
+        require(control(site(1)).votingObservers().size() == COUNT, "an observer does not vote");
+        for (Site site : sites) {
+            String node = SiteProcess.HTTP_NODE.nameIn(site.number());
+            require(control(site).isInRotation(node), node + " is not in rotation");
+        }
+    }
+
+    private static void require(boolean condition, String violation) {
+        if (!condition) {
+            throw new AssertionError(violation);
+        }
+    }
+
+    private static void retry(String goal, ThrowingRunnable attempt) {
+        await(goal).atMost(RECOVERY_TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            try {
+                attempt.run();
+            } catch (IOException | SQLException e) {
+                throw new AssertionError(e.toString(), e); // Unlike an ignored exception, it appears in the timeout.
+            }
+        });
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (data;
+                supervisor) {
+            // Without controllers, stopping the agents causes no failover.
+            supervisor.kill(sites.stream()
+                    .map(site -> SiteProcess.SERVICES.nameIn(site.number()))
+                    .filter(supervisor.names()::contains)
+                    .toList());
+            supervisor.stopAll(List.of());
+            for (String name : disks.keySet()) {
+                Path log = data.file(name).resolve("agent/postgres.log");
+                if (Files.exists(log)) {
+                    Files.copy(log, data.logFile(name + "-postgres"));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            for (Site site : sites) {
+                site.network().killProcesses();
+                site.network().close();
+            }
+            disks.values().forEach(SmallDisk::close);
+        }
+    }
+}

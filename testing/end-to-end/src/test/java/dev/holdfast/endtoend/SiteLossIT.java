@@ -1,0 +1,36 @@
+package dev.holdfast.endtoend;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.extension.ExtendWith;
+import dev.holdfast.endtoend.site.ThreeSites;
+import dev.holdfast.endtoend.site.SiteLoss;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** Loses the site that has the store's primary, the application's primary and the active controller. */
+@Tag("system")
+@ExtendWith(NetworkNamespaceCondition.class)
+class SiteLossIT {
+
+    @Test
+    void resumesWritesWithoutLossWhenTheSiteIsKilledOrPartitioned(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        assumeTrue("true".equals(System.getenv("CI")) || SystemCommand.find("etcd").isPresent(), "etcd is not on the PATH");
+        try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
+            for (SiteLoss loss : SiteLoss.values()) {
+                SiteLoss.Result result = loss.run(installation, installation.colocatePrimariesWithController());
+
+                System.out.println(loss + ": " + result);
+                assertThat(result.roles()).containsExactly("store", "database", "controller");
+                assertThat(result.stuck()).isEmpty();
+                assertThat(result.minorityChanges()).isEmpty();
+                assertThat(result.traffic().lostRows()).isEmpty();
+                assertThat(result.traffic().lostRevisions()).isEmpty();
+                assertThat(result.traffic().splitBrain()).isEmpty();
+            }
+        }
+    }
+}
