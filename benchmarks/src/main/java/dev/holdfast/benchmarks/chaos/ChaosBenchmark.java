@@ -1,40 +1,54 @@
 package dev.holdfast.benchmarks.chaos;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import dev.holdfast.endtoend.site.ThreeSites;
-import dev.holdfast.endtoend.site.SiteProcess;
-import dev.holdfast.endtoend.site.SiteTraffic;
-import dev.holdfast.endtoend.site.History;
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.ResultLine;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 import dev.holdfast.benchmarks.chaos.ChaosSchedule.Round;
+import dev.holdfast.endtoend.site.History;
+import dev.holdfast.endtoend.site.SiteProcess;
+import dev.holdfast.endtoend.site.SiteTraffic;
+import dev.holdfast.endtoend.site.ThreeSites;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** Injects the rounds of a {@link ChaosSchedule} under load, and then checks the clients' history. */
-@Command(name = "chaos.sh", sortOptions = false, mixinStandardHelpOptions = true,
+@Command(
+        name = "chaos.sh",
+        sortOptions = false,
+        mixinStandardHelpOptions = true,
         description = "Injects random faults into three sites, and checks that no acknowledged write is lost.")
 final class ChaosBenchmark extends Benchmark {
 
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Determines the sequence of faults (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Determines the sequence of faults (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "30m", converter = DurationConverter.class,
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            defaultValue = "30m",
+            converter = DurationConverter.class,
             description = "Time after which no further fault starts, such as 90s or 2h (default: ${DEFAULT-VALUE}).")
     private Duration duration = Duration.ZERO;
 
-    @Option(names = "--disable-fencing", description = "Test the checker: first partition the primary and let it acknowledge writes alone. The run must fail.")
+    @Option(
+            names = "--disable-fencing",
+            description =
+                    "Test the checker: first partition the primary and let it acknowledge writes alone. The run must fail.")
     private boolean disableFencing;
 
     /** A round that has run, including its recovery. Times are {@link System#nanoTime} values. */
@@ -70,7 +84,8 @@ final class ChaosBenchmark extends Benchmark {
             ChaosSchedule schedule = new ChaosSchedule(seed);
             List<CompletedRound> rounds = new ArrayList<>();
             rounds.add(run(disableFencing ? unfencedPrimary(installation) : schedule.next(), installation, traffic));
-            while (!rounds.getLast().stuck() && System.nanoTime() - rounds.getFirst().startedAt() < duration.toNanos()) {
+            while (!rounds.getLast().stuck()
+                    && System.nanoTime() - rounds.getFirst().startedAt() < duration.toNanos()) {
                 rounds.add(run(schedule.next(), installation, traffic));
             }
             return summarize(rounds, traffic.finish());
@@ -80,11 +95,15 @@ final class ChaosBenchmark extends Benchmark {
     /** Pauses the agent of the partitioned primary, which would otherwise stop its server. */
     private static Round unfencedPrimary(ThreeSites installation) throws IOException, InterruptedException {
         int site = installation.primarySite(SiteProcess.DATABASE).number();
-        return new Round(List.of(new ChaosFault.Partition(site), new ChaosFault.PauseAgent(site, SiteProcess.DATABASE)), Duration.ofSeconds(30));
+        return new Round(
+                List.of(new ChaosFault.Partition(site), new ChaosFault.PauseAgent(site, SiteProcess.DATABASE)),
+                Duration.ofSeconds(30));
     }
 
-    private static CompletedRound run(Round round, ThreeSites installation, SiteTraffic traffic) throws IOException, InterruptedException {
-        System.out.println(Instant.now() + " " + round.faults() + " for " + round.duration().toSeconds() + " s");
+    private static CompletedRound run(Round round, ThreeSites installation, SiteTraffic traffic)
+            throws IOException, InterruptedException {
+        System.out.println(Instant.now() + " " + round.faults() + " for "
+                + round.duration().toSeconds() + " s");
         long startedAt = System.nanoTime();
         for (ChaosFault fault : round.faults()) {
             fault.inject(installation);
@@ -102,9 +121,13 @@ final class ChaosBenchmark extends Benchmark {
         History sql = result.database().throughGateways();
         MarkdownTable table = new MarkdownTable("Faults", "Duration (s)", "SQL outage (ms)", "Store outage (ms)");
         for (CompletedRound each : rounds) {
-            table.row(each.round().faults(), each.round().duration().toSeconds(),
+            table.row(
+                    each.round().faults(),
+                    each.round().duration().toSeconds(),
                     sql.longestOutage(each.startedAt(), each.endedAt()).toMillis(),
-                    result.store().longestOutage(each.startedAt(), each.endedAt()).toMillis());
+                    result.store()
+                            .longestOutage(each.startedAt(), each.endedAt())
+                            .toMillis());
         }
         result.lostRows().stream().limit(3).forEach(write -> System.out.println("lost row: " + write));
         result.lostRevisions().stream().limit(3).forEach(write -> System.out.println("lost revision: " + write));
@@ -117,7 +140,9 @@ final class ChaosBenchmark extends Benchmark {
                 .add("seed", seed)
                 .add("rounds", rounds.size())
                 .add("acknowledged", result.acknowledged())
-                .add("lost", (long) result.lostRows().size() + result.lostRevisions().size())
+                .add(
+                        "lost",
+                        (long) result.lostRows().size() + result.lostRevisions().size())
                 .add("split_brain", result.splitBrain().size())
                 .add("stuck", stuck ? 1 : 0)
                 .add("sql_availability", 100 * sql.availability(from, to))

@@ -1,10 +1,11 @@
 package dev.holdfast.benchmarks.chaos;
 
-import java.io.IOException;
 import dev.holdfast.endtoend.RunningQuickstart;
-import dev.holdfast.endtoend.site.ThreeSites;
 import dev.holdfast.endtoend.site.Site;
 import dev.holdfast.endtoend.site.SiteProcess;
+import dev.holdfast.endtoend.site.ThreeSites;
+import java.io.IOException;
+
 /** A fault that lasts until {@link ThreeSites#repair}. Sites are given by number. */
 sealed interface ChaosFault {
 
@@ -35,13 +36,18 @@ sealed interface ChaosFault {
         Site site = installation.site(site());
         switch (this) {
             case Kill fault -> installation.node(site, fault.process()).crash();
-            case KillAgent fault -> RunningQuickstart.signal("KILL", installation.node(site, fault.cluster()).agent().get().orElseThrow());
-            case KillPostmaster fault -> installation.node(site, fault.cluster()).killPostmaster();
+            case KillAgent fault ->
+                RunningQuickstart.signal(
+                        "KILL",
+                        installation.node(site, fault.cluster()).agent().get().orElseThrow());
+            case KillPostmaster fault ->
+                installation.node(site, fault.cluster()).killPostmaster();
             case KillSite _ -> site.network().killProcesses();
             case Pause fault -> installation.pause(site, fault.process());
             case PauseAgent fault -> installation.pauseAgent(site, fault.cluster());
             case Partition _ -> installation.partition(site);
-            case OneWayPartition fault -> site.network().dropPacketsTo(installation.site(fault.to()).network());
+            case OneWayPartition fault ->
+                site.network().dropPacketsTo(installation.site(fault.to()).network());
             case FullDisk fault -> installation.fillDisk(site, fault.process());
         }
     }

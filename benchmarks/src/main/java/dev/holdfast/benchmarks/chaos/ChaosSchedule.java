@@ -1,16 +1,18 @@
 package dev.holdfast.benchmarks.chaos;
 
+import dev.holdfast.endtoend.site.SiteProcess;
+import dev.holdfast.endtoend.site.ThreeSites;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import dev.holdfast.endtoend.site.ThreeSites;
-import dev.holdfast.endtoend.site.SiteProcess;
+
 /** An endless sequence of faults that depends only on the seed. */
 final class ChaosSchedule {
 
     private static final List<SiteProcess> ALL = List.of(SiteProcess.values());
     private static final List<SiteProcess> CLUSTERS = List.of(SiteProcess.STORE, SiteProcess.DATABASE);
-    private static final List<SiteProcess> WITH_DATA = List.of(SiteProcess.ETCD, SiteProcess.STORE, SiteProcess.DATABASE, SiteProcess.SERVICES);
+    private static final List<SiteProcess> WITH_DATA =
+            List.of(SiteProcess.ETCD, SiteProcess.STORE, SiteProcess.DATABASE, SiteProcess.SERVICES);
 
     private final Random random;
 
@@ -24,7 +26,8 @@ final class ChaosSchedule {
     /** Returns a round of 2 to 20 seconds. One in three has faults in two sites, which may leave no quorum. */
     Round next() {
         int site = 1 + random.nextInt(ThreeSites.COUNT);
-        List<ChaosFault> faults = random.nextInt(3) == 0 ? List.of(faultIn(site), faultIn(otherThan(site))) : List.of(faultIn(site));
+        List<ChaosFault> faults =
+                random.nextInt(3) == 0 ? List.of(faultIn(site), faultIn(otherThan(site))) : List.of(faultIn(site));
         return new Round(faults, Duration.ofSeconds(2 + random.nextInt(19)));
     }
 

@@ -1,13 +1,14 @@
 package dev.holdfast.benchmarks.failover;
 
+import dev.holdfast.benchmarks.ExternalPrograms;
+import dev.holdfast.endtoend.SystemCommand;
+import dev.holdfast.endtoend.WriteTraffic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import dev.holdfast.endtoend.WriteTraffic;
-import dev.holdfast.endtoend.SystemCommand;
-import dev.holdfast.benchmarks.ExternalPrograms;
+
 /** Measures Patroni with its shortest supported timeouts when only the primary's node crashes. */
 public final class PatroniBaseline {
 

@@ -1,11 +1,11 @@
 package dev.holdfast.benchmarks.failover;
 
-import dev.holdfast.endtoend.SystemCommand;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.benchmarks.ExternalPrograms;
 import dev.holdfast.endtoend.DatabaseNode;
 import dev.holdfast.endtoend.NetworkNamespace;
+import dev.holdfast.endtoend.SystemCommand;
 import dev.holdfast.endtoend.WriteTraffic;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
@@ -159,7 +159,17 @@ final class PatroniCluster implements ClusterUnderTest {
                 "bootstrap",
                 Map.of(
                         "dcs",
-                        Map.of("ttl", timings.ttl(), "loop_wait", timings.loopWait(), "retry_timeout", timings.retryTimeout(), "synchronous_mode", true, "postgresql", Map.of("use_pg_rewind", true)),
+                        Map.of(
+                                "ttl",
+                                timings.ttl(),
+                                "loop_wait",
+                                timings.loopWait(),
+                                "retry_timeout",
+                                timings.retryTimeout(),
+                                "synchronous_mode",
+                                true,
+                                "postgresql",
+                                Map.of("use_pg_rewind", true)),
                         "pg_hba",
                         List.of(
                                 "host all all 0.0.0.0/0 scram-sha-256",

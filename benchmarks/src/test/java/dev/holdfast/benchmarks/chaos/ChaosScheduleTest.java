@@ -1,11 +1,13 @@
 package dev.holdfast.benchmarks.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.HashSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class ChaosScheduleTest {
 
     @Test
@@ -25,7 +27,10 @@ class ChaosScheduleTest {
     void injectsConcurrentFaultsIntoDifferentSites() {
         assertThat(rounds(1))
                 .anyMatch(round -> round.faults().size() == 2)
-                .allSatisfy(round -> assertThat(round.faults()).extracting(ChaosFault::site).doesNotHaveDuplicates().isSubsetOf(1, 2, 3));
+                .allSatisfy(round -> assertThat(round.faults())
+                        .extracting(ChaosFault::site)
+                        .doesNotHaveDuplicates()
+                        .isSubsetOf(1, 2, 3));
     }
 
     private static List<ChaosSchedule.Round> rounds(long seed) {

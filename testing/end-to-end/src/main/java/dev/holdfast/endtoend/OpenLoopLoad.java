@@ -1,14 +1,14 @@
 package dev.holdfast.endtoend;
 
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,7 +38,10 @@ public final class OpenLoopLoad implements AutoCloseable {
 
     private OpenLoopLoad(List<String> gateways, int rate) {
         this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate;
-        this.requests = gateways.stream().map(gateway -> HttpRequest.newBuilder(URI.create(gateway + "/")).build()).toList();
+        this.requests = gateways.stream()
+                .map(gateway ->
+                        HttpRequest.newBuilder(URI.create(gateway + "/")).build())
+                .toList();
         this.pacer = Thread.ofPlatform().name("load").unstarted(this::pace);
     }
 
@@ -120,14 +123,13 @@ public final class OpenLoopLoad implements AutoCloseable {
 
     /** The timeout covers the whole response. The HTTP client's own timeout would cover only the headers. */
     private void send(long due, Instant scheduledAt) {
-        var _ = attempt(sent.getAndIncrement(), requests.size() - 1)
-                .whenComplete((response, failure) -> {
-                    Duration latency = Duration.ofNanos(System.nanoTime() - due);
-                    outcomes.add(
-                            failure == null
-                                    ? outcome(scheduledAt, latency, response)
-                                    : new Outcome(scheduledAt, latency, 0, "", String.valueOf(failure)));
-                });
+        var _ = attempt(sent.getAndIncrement(), requests.size() - 1).whenComplete((response, failure) -> {
+            Duration latency = Duration.ofNanos(System.nanoTime() - due);
+            outcomes.add(
+                    failure == null
+                            ? outcome(scheduledAt, latency, response)
+                            : new Outcome(scheduledAt, latency, 0, "", String.valueOf(failure)));
+        });
     }
 
     private CompletableFuture<HttpResponse<String>> attempt(long number, int retries) {

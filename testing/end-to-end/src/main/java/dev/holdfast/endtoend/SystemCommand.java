@@ -1,14 +1,15 @@
 package dev.holdfast.endtoend;
 
-import java.io.IOException;
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
 /** Finds and runs the operating system's programs. */
 public final class SystemCommand {
 

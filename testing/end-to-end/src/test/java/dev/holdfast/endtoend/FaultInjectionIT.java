@@ -1,17 +1,19 @@
 package dev.holdfast.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.endtoend.site.SmallDisk;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.DatagramSocket;
 import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.extension.ExtendWith;
-import dev.holdfast.endtoend.site.SmallDisk;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Verifies that the network and disk faults take effect, because a fault that does nothing passes every other test. */
 @ExtendWith(NetworkNamespaceCondition.class)
 class FaultInjectionIT {

@@ -1,15 +1,16 @@
 package dev.holdfast.endtoend;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.extension.ExtendWith;
-import dev.holdfast.endtoend.site.ThreeSites;
-import dev.holdfast.endtoend.site.SiteLoss;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.holdfast.endtoend.site.SiteLoss;
+import dev.holdfast.endtoend.site.ThreeSites;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Loses the site that has the store's primary, the application's primary and the active controller. */
 @Tag("system")
@@ -17,8 +18,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class SiteLossIT {
 
     @Test
-    void resumesWritesWithoutLossWhenTheSiteIsKilledOrPartitioned(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        assumeTrue("true".equals(System.getenv("CI")) || SystemCommand.find("etcd").isPresent(), "etcd is not on the PATH");
+    void resumesWritesWithoutLossWhenTheSiteIsKilledOrPartitioned(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        assumeTrue(
+                "true".equals(System.getenv("CI")) || SystemCommand.find("etcd").isPresent(),
+                "etcd is not on the PATH");
         try (ThreeSites installation = ThreeSites.start(directory, ThreeSites.Storage.HOST_DISK)) {
             for (SiteLoss loss : SiteLoss.values()) {
                 SiteLoss.Result result = loss.run(installation, installation.colocatePrimariesWithController());

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
 /**
  * The writes that one system acknowledged, and the checks on them. A write that failed or timed out may or may not have
  * taken effect, and is not part of the history. Times are {@link System#nanoTime} values of one process.
@@ -28,7 +29,8 @@ public record History(List<Write> writes) {
      * @param timeline the PostgreSQL timeline ID on which it was written; 0 for an API write
      * @param throughGateway false if it was written over a direct connection to the server
      */
-    public record Write(String id, String server, long timeline, boolean throughGateway, long sentAt, long acknowledgedAt) {}
+    public record Write(
+            String id, String server, long timeline, boolean throughGateway, long sentAt, long acknowledgedAt) {}
 
     /** One period in which a server was the primary. Every promotion starts a new timeline. */
     private record Term(String server, long timeline) {
@@ -54,10 +56,12 @@ public record History(List<Write> writes) {
      * decision 8).
      */
     public List<Write> splitBrain() {
-        Map<Term, Long> firstAcknowledgedAt = writes.stream().collect(Collectors.toMap(Term::of, Write::acknowledgedAt, Math::min));
+        Map<Term, Long> firstAcknowledgedAt =
+                writes.stream().collect(Collectors.toMap(Term::of, Write::acknowledgedAt, Math::min));
         return writes.stream()
                 .filter(write -> firstAcknowledgedAt.entrySet().stream()
-                        .anyMatch(first -> first.getKey().excludes(Term.of(write)) && first.getValue() < write.sentAt()))
+                        .anyMatch(
+                                first -> first.getKey().excludes(Term.of(write)) && first.getValue() < write.sentAt()))
                 .toList();
     }
 
@@ -80,11 +84,16 @@ public record History(List<Write> writes) {
 
     /** Returns the fraction of the interval, from 0 to 1, that is outside outages of one second or more. */
     public double availability(long from, long to) {
-        return 1 - (double) gaps(from, to).filter(gap -> gap >= MIN_OUTAGE.toNanos()).sum() / (to - from);
+        return 1
+                - (double) gaps(from, to)
+                                .filter(gap -> gap >= MIN_OUTAGE.toNanos())
+                                .sum()
+                        / (to - from);
     }
 
     private LongStream gaps(long from, long to) {
-        long[] times = LongStream.concat(LongStream.of(from, to), writes.stream().mapToLong(Write::acknowledgedAt))
+        long[] times = LongStream.concat(
+                        LongStream.of(from, to), writes.stream().mapToLong(Write::acknowledgedAt))
                 .filter(time -> time >= from && time <= to)
                 .sorted()
                 .toArray();

@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend.site;
 
 import dev.holdfast.endtoend.NetworkNamespace;
+
 /**
  * One zone of {@link ThreeSites}.
  *

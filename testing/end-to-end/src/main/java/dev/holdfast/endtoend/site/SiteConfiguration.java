@@ -1,28 +1,29 @@
 package dev.holdfast.endtoend.site;
 
+import dev.holdfast.endtoend.Http;
+import dev.holdfast.endtoend.RunningQuickstart;
+import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.Secrets;
+import dev.holdfast.quickstart.node.SampleNodes;
+import dev.holdfast.quickstart.postgres.PostgresBinaries;
+import dev.holdfast.quickstart.process.ProcessDefinition;
+import dev.holdfast.quickstart.process.ReadinessProbe;
+import dev.holdfast.quickstart.service.CompactRuntime;
+import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
-import dev.holdfast.quickstart.data.DataDirectory;
-import dev.holdfast.quickstart.data.Secrets;
-import dev.holdfast.quickstart.postgres.PostgresBinaries;
-import dev.holdfast.quickstart.node.SampleNodes;
-import dev.holdfast.quickstart.process.ProcessDefinition;
-import dev.holdfast.quickstart.process.ReadinessProbe;
-import dev.holdfast.quickstart.service.Services;
-import dev.holdfast.quickstart.service.CompactRuntime;
-import dev.holdfast.endtoend.Http;
-import dev.holdfast.endtoend.RunningQuickstart;
+
 /** The process definitions and declarations of {@link ThreeSites}. All timeouts and intervals are the defaults. */
 final class SiteConfiguration {
 
@@ -68,7 +69,8 @@ final class SiteConfiguration {
         return new ProcessDefinition(
                 name,
                 process.port(),
-                Stream.concat(site.network().commandPrefix().stream(), launch.command().stream()).toList(),
+                Stream.concat(site.network().commandPrefix().stream(), launch.command().stream())
+                        .toList(),
                 launch.environment(),
                 data.logFile(name),
                 ReadinessProbe.allOf(launch.readiness().stream()
@@ -110,9 +112,12 @@ final class SiteConfiguration {
         settings.put("server.port", agentPort(process));
         settings.put("holdfast.agent.cluster", cluster);
         settings.put("holdfast.agent.node", process.nameIn(site.number()));
-        settings.put("holdfast.agent.state-directory", directory.resolve("agent").toString());
+        settings.put(
+                "holdfast.agent.state-directory", directory.resolve("agent").toString());
         settings.put("holdfast.agent.stop-with-agent", true);
-        settings.put("holdfast.agent.postgres.data-directory", directory.resolve("data").toString());
+        settings.put(
+                "holdfast.agent.postgres.data-directory",
+                directory.resolve("data").toString());
         settings.put("holdfast.agent.postgres.bin-dir", binDir.toString());
         settings.put("holdfast.agent.postgres.port", process.port());
         settings.put("holdfast.agent.postgres.replication-networks", List.of("10.0.0.0/8"));
@@ -134,7 +139,9 @@ final class SiteConfiguration {
         gateway.put("holdfast.gateway.control-port", CONTROL_PORT);
         gateway.put("holdfast.gateway.region", REGION);
         gateway.put("holdfast.gateway.zone", site.zone());
-        gateway.put("holdfast.gateway.snapshot-file", directory.resolve("snapshot.json").toString());
+        gateway.put(
+                "holdfast.gateway.snapshot-file",
+                directory.resolve("snapshot.json").toString());
         gateway.put("holdfast.gateway.warm-up-duration", "0s");
 
         Map<String, Object> failover = commonSettings(site);
@@ -188,7 +195,11 @@ final class SiteConfiguration {
     }
 
     static String regionDeclaration(List<Site> sites, String displayName) {
-        return JSON.writeValueAsString(Map.of("displayName", displayName, "zones", sites.stream().map(Site::zone).toList()));
+        return JSON.writeValueAsString(Map.of(
+                "displayName",
+                displayName,
+                "zones",
+                sites.stream().map(Site::zone).toList()));
     }
 
     String databaseDeclaration() {
@@ -221,7 +232,9 @@ final class SiteConfiguration {
     }
 
     static String jdbcUrl(List<Site> hosts, int port) {
-        return hosts.stream().map(site -> site.address(port)).collect(Collectors.joining(",", "jdbc:postgresql://", "/postgres"));
+        return hosts.stream()
+                .map(site -> site.address(port))
+                .collect(Collectors.joining(",", "jdbc:postgresql://", "/postgres"));
     }
 
     private List<String> urls(int port) {

@@ -5,11 +5,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Optional;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+
 /** A way to lose a whole site. */
 public enum SiteLoss {
     /** Kills every process of the site. Its kernel still resets connections. */
@@ -29,7 +30,14 @@ public enum SiteLoss {
      * @param minorityChanges the writes that the lost site acknowledged, and the standbys that it promoted
      * @param stuck why writes did not resume without the site, or why the site did not rejoin
      */
-    public record Result(List<String> roles, Duration writeOutage, Duration storeOutage, Duration apiOutage, List<String> minorityChanges, Optional<String> stuck, SiteTraffic.Result traffic) {
+    public record Result(
+            List<String> roles,
+            Duration writeOutage,
+            Duration storeOutage,
+            Duration apiOutage,
+            List<String> minorityChanges,
+            Optional<String> stuck,
+            SiteTraffic.Result traffic) {
 
         /** Returns whether all checks passed that do not depend on the machine's speed. */
         public boolean hasPassed() {
@@ -40,9 +48,18 @@ public enum SiteLoss {
         public String toString() {
             return ("roles %s; outage of SQL %d ms, store %d ms, API %d ms; %d writes, %d lost rows, %d lost revisions,"
                             + " %d split-brain rows; minority changes %s; %d HTTP errors%s")
-                    .formatted(roles, writeOutage.toMillis(), storeOutage.toMillis(), apiOutage.toMillis(), traffic.acknowledged(),
-                            traffic.lostRows().size(), traffic.lostRevisions().size(), traffic.splitBrain().size(), minorityChanges,
-                            traffic.http().errors().size(), stuck.map(reason -> "; stuck: " + reason).orElse(""));
+                    .formatted(
+                            roles,
+                            writeOutage.toMillis(),
+                            storeOutage.toMillis(),
+                            apiOutage.toMillis(),
+                            traffic.acknowledged(),
+                            traffic.lostRows().size(),
+                            traffic.lostRevisions().size(),
+                            traffic.splitBrain().size(),
+                            minorityChanges,
+                            traffic.http().errors().size(),
+                            stuck.map(reason -> "; stuck: " + reason).orElse(""));
         }
     }
 
@@ -99,7 +116,8 @@ public enum SiteLoss {
 
     private static boolean isPromoted(ThreeSites installation, Site site, SiteProcess cluster) throws SQLException {
         String url = SiteConfiguration.jdbcUrl(List.of(site), cluster.port()) + "?socketTimeout=30";
-        try (Connection connection = DriverManager.getConnection(url, SiteConfiguration.SUPERUSER, installation.password())) {
+        try (Connection connection =
+                DriverManager.getConnection(url, SiteConfiguration.SUPERUSER, installation.password())) {
             return !SiteTraffic.isInRecovery(connection);
         }
     }

@@ -1,5 +1,8 @@
 package dev.holdfast.endtoend.site;
 
+import dev.holdfast.endtoend.LoadReport;
+import dev.holdfast.endtoend.OpenLoopLoad;
+import dev.holdfast.endtoend.site.History.Write;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -8,26 +11,23 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.Queue;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
-import dev.holdfast.endtoend.OpenLoopLoad;
-import dev.holdfast.endtoend.LoadReport;
-import dev.holdfast.endtoend.site.History.Write;
 
 /**
  * The clients of {@link ThreeSites}. Besides the HTTP load, there are four writers for each site: SQL with a multi-host
@@ -73,11 +73,20 @@ public final class SiteTraffic implements AutoCloseable {
      * @param lostRevisions acknowledged API writes that the journal does not have at the acknowledged revision
      * @param splitBrain see {@link History#splitBrain}; covers the database and the store
      */
-    public record Result(History database, History store, History api, LoadReport http, List<Write> lostRows, List<Write> lostRevisions, List<Write> splitBrain) {
+    public record Result(
+            History database,
+            History store,
+            History api,
+            LoadReport http,
+            List<Write> lostRows,
+            List<Write> lostRevisions,
+            List<Write> splitBrain) {
 
         /** Returns the number of acknowledged rows and revisions. */
         public int acknowledged() {
-            return database.writes().size() + store.writes().size() + api.writes().size();
+            return database.writes().size()
+                    + store.writes().size()
+                    + api.writes().size();
         }
 
         /** Returns whether the history has no violation. */
@@ -88,7 +97,11 @@ public final class SiteTraffic implements AutoCloseable {
 
     private SiteTraffic(ThreeSites installation) {
         this.installation = installation;
-        this.http = OpenLoopLoad.start(installation.sites().stream().map(site -> site.url(SiteProcess.SERVICES.port())).toList(), HTTP_RATE);
+        this.http = OpenLoopLoad.start(
+                installation.sites().stream()
+                        .map(site -> site.url(SiteProcess.SERVICES.port()))
+                        .toList(),
+                HTTP_RATE);
     }
 
     /**
@@ -112,9 +125,12 @@ public final class SiteTraffic implements AutoCloseable {
     private static void createSchema(ThreeSites installation, SiteProcess cluster) throws SQLException {
         try (Connection connection = installation.connectToPrimary(installation.sites(), cluster);
                 Statement statement = connection.createStatement()) {
-            if (!statement.executeQuery("SELECT FROM pg_roles WHERE rolname = 'traffic'").next()) {
-                statement.execute("CREATE ROLE traffic LOGIN PASSWORD " + statement.enquoteLiteral(installation.password())
-                        + "; CREATE SCHEMA AUTHORIZATION traffic CREATE TABLE rows (id text PRIMARY KEY)");
+            if (!statement
+                    .executeQuery("SELECT FROM pg_roles WHERE rolname = 'traffic'")
+                    .next()) {
+                statement.execute(
+                        "CREATE ROLE traffic LOGIN PASSWORD " + statement.enquoteLiteral(installation.password())
+                                + "; CREATE SCHEMA AUTHORIZATION traffic CREATE TABLE rows (id text PRIMARY KEY)");
             }
         }
     }
@@ -124,7 +140,8 @@ public final class SiteTraffic implements AutoCloseable {
         Collections.rotate(hosts, -hosts.indexOf(site));
         String gatewayUrl = SiteConfiguration.jdbcUrl(hosts, SiteConfiguration.LISTENER_PORT) + URL_OPTIONS;
         String storeUrl = SiteConfiguration.jdbcUrl(List.of(site), SiteProcess.STORE.port()) + URL_OPTIONS;
-        String databaseUrl = SiteConfiguration.jdbcUrl(List.of(site), SiteProcess.DATABASE.port()) + URL_OPTIONS
+        String databaseUrl = SiteConfiguration.jdbcUrl(List.of(site), SiteProcess.DATABASE.port())
+                + URL_OPTIONS
                 + (commit == Commit.LOCAL ? "&options=-c%20synchronous_commit=local" : "");
         writers.add(executor.submit(() -> writeRows(gatewayUrl, true, database)));
         writers.add(executor.submit(() -> writeRows(databaseUrl, false, database)));
@@ -177,7 +194,11 @@ public final class SiteTraffic implements AutoCloseable {
             String name = UUID.randomUUID().toString();
             long sentAt = System.nanoTime();
             try {
-                JsonNode region = installation.control(site).put("/api/v1/regions/" + SiteConfiguration.REGION, SiteConfiguration.regionDeclaration(installation.sites(), name));
+                JsonNode region = installation
+                        .control(site)
+                        .put(
+                                "/api/v1/regions/" + SiteConfiguration.REGION,
+                                SiteConfiguration.regionDeclaration(installation.sites(), name));
                 String id = region.required("version").asLong() + " " + name;
                 api.add(new Write(id, site.network().innerAddress(), 0, true, sentAt, System.nanoTime()));
             } catch (IOException e) {
@@ -206,7 +227,9 @@ public final class SiteTraffic implements AutoCloseable {
         long since = System.nanoTime();
         Predicate<Write> isNew = write -> write.sentAt() > since;
         while (System.nanoTime() - since < RESUME_TIMEOUT.toNanos()) {
-            if (api.stream().anyMatch(isNew) && store.stream().anyMatch(isNew) && database.stream().anyMatch(isNew.and(Write::throughGateway))) {
+            if (api.stream().anyMatch(isNew)
+                    && store.stream().anyMatch(isNew)
+                    && database.stream().anyMatch(isNew.and(Write::throughGateway))) {
                 return true;
             }
             TimeUnit.MILLISECONDS.sleep(200);

@@ -1,12 +1,13 @@
 package dev.holdfast.endtoend.site;
 
+import dev.holdfast.endtoend.SystemCommand;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.FileStore;
-import dev.holdfast.endtoend.SystemCommand;
+
 /** A tmpfs of at most 1 GiB that can be filled without affecting the host's disks. Requires Linux and root. */
 public final class SmallDisk implements AutoCloseable {
 

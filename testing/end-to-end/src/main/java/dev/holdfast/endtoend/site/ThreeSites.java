@@ -1,5 +1,16 @@
 package dev.holdfast.endtoend.site;
 
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.endtoend.ControlApi;
+import dev.holdfast.endtoend.DatabaseNode;
+import dev.holdfast.endtoend.NetworkNamespace;
+import dev.holdfast.endtoend.RunningQuickstart;
+import dev.holdfast.endtoend.SystemCommand;
+import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.Secrets;
+import dev.holdfast.quickstart.process.ProcessFailedException;
+import dev.holdfast.quickstart.process.ProcessSupervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,30 +20,20 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ExecutionException;
-import tools.jackson.databind.JsonNode;
 import org.awaitility.core.ConditionTimeoutException;
-import dev.holdfast.quickstart.data.DataDirectory;
-import dev.holdfast.quickstart.data.Secrets;
-import dev.holdfast.quickstart.process.ProcessSupervisor;
-import dev.holdfast.quickstart.process.ProcessFailedException;
-import dev.holdfast.endtoend.NetworkNamespace;
-import dev.holdfast.endtoend.ControlApi;
-import dev.holdfast.endtoend.DatabaseNode;
-import dev.holdfast.endtoend.RunningQuickstart;
-import dev.holdfast.endtoend.SystemCommand;
-import static org.awaitility.Awaitility.await;
 import org.awaitility.core.ThrowingRunnable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An installation without a single point of failure: three network namespaces that each run every {@link SiteProcess}.
@@ -70,7 +71,8 @@ public final class ThreeSites implements AutoCloseable {
 
     private ThreeSites(Path directory) throws IOException {
         data = DataDirectory.open(directory);
-        secrets = Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
+        secrets =
+                Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         password = secrets.get(Secrets.DATABASE);
         supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
     }
@@ -113,7 +115,8 @@ public final class ThreeSites implements AutoCloseable {
         }
         ControlApi control = control(site(1));
         retry("the topology is declared", () -> {
-            control.put("/api/v1/regions/" + SiteConfiguration.REGION, SiteConfiguration.regionDeclaration(sites, "Local"));
+            control.put(
+                    "/api/v1/regions/" + SiteConfiguration.REGION, SiteConfiguration.regionDeclaration(sites, "Local"));
             control.put("/api/v1/clusters/sample", configuration.httpDeclaration());
             control.put(DATABASE_PATH, configuration.databaseDeclaration());
         });
@@ -141,7 +144,8 @@ public final class ThreeSites implements AutoCloseable {
     /** Connects as the superuser to the primary of the store or the database, which must be in one of these sites. */
     Connection connectToPrimary(List<Site> hosts, SiteProcess cluster) throws SQLException {
         return DriverManager.getConnection(
-                SiteConfiguration.jdbcUrl(hosts, cluster.port()) + "?targetServerType=primary&hostRecheckSeconds=0&socketTimeout=30",
+                SiteConfiguration.jdbcUrl(hosts, cluster.port())
+                        + "?targetServerType=primary&hostRecheckSeconds=0&socketTimeout=30",
                 SiteConfiguration.SUPERUSER,
                 password);
     }
@@ -163,11 +167,14 @@ public final class ThreeSites implements AutoCloseable {
     Site controllerSite() throws SQLException {
         try (Connection connection = connectToPrimary(sites, SiteProcess.STORE);
                 Statement statement = connection.createStatement();
-                ResultSet holder = statement.executeQuery("SELECT split_part(holder, ' ', 2)::bigint FROM lease WHERE name = 'primary-db'")) {
+                ResultSet holder = statement.executeQuery(
+                        "SELECT split_part(holder, ' ', 2)::bigint FROM lease WHERE name = 'primary-db'")) {
             holder.next();
             Optional<Long> pid = Optional.of(holder.getLong(1));
             return sites.stream()
-                    .filter(site -> supervisor.pid(SiteProcess.SERVICES.nameIn(site.number())).equals(pid))
+                    .filter(site -> supervisor
+                            .pid(SiteProcess.SERVICES.nameIn(site.number()))
+                            .equals(pid))
                     .findFirst()
                     .orElseThrow(() -> new SQLException("no running process holds the lease primary-db"));
         }
@@ -210,7 +217,8 @@ public final class ThreeSites implements AutoCloseable {
     }
 
     public void fillDisk(Site site, SiteProcess process) throws IOException {
-        Objects.requireNonNull(disks.get(process.nameIn(site.number())), "storage must be SMALL_DISKS").fill();
+        Objects.requireNonNull(disks.get(process.nameIn(site.number())), "storage must be SMALL_DISKS")
+                .fill();
     }
 
     /** Drops all packets between the site and the two others. */
@@ -274,11 +282,14 @@ public final class ThreeSites implements AutoCloseable {
         for (SiteProcess cluster : CLUSTERS) {
             JsonNode status = status(cluster);
             require(status.path("phase").asString("").equals("STEADY"), cluster + " is not steady: " + status);
-            JsonNode readiness = cluster == SiteProcess.STORE ? status.path("readiness") : control(site(1)).get(DATABASE_PATH + "/readiness");
+            JsonNode readiness = cluster == SiteProcess.STORE
+                    ? status.path("readiness")
+                    : control(site(1)).get(DATABASE_PATH + "/readiness");
             require(readiness.path("status").asString("").equals("READY"), cluster + " is not ready: " + readiness);
             try (Connection connection = connectToPrimary(List.of(primarySite(cluster)), cluster);
                     Statement statement = connection.createStatement();
-                    ResultSet standbys = statement.executeQuery("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'quorum'")) {
+                    ResultSet standbys = statement.executeQuery(
+                            "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'quorum'")) {
                 require(standbys.next() && standbys.getInt(1) == COUNT - 1, cluster + " lacks a synchronous standby");
             }
         }
@@ -296,13 +307,18 @@ public final class ThreeSites implements AutoCloseable {
     }
 
     private static void retry(String goal, ThrowingRunnable attempt) {
-        await(goal).atMost(RECOVERY_TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            try {
-                attempt.run();
-            } catch (IOException | SQLException e) {
-                throw new AssertionError(e.toString(), e); // Unlike an ignored exception, it appears in the timeout.
-            }
-        });
+        await(goal)
+                .atMost(RECOVERY_TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    try {
+                        attempt.run();
+                    } catch (IOException | SQLException e) {
+                        throw new AssertionError(
+                                e.toString(), e); // Unlike an ignored exception, it appears in the timeout.
+                    }
+                });
     }
 
     @Override

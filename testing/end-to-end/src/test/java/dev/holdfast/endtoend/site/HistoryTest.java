@@ -1,12 +1,13 @@
 package dev.holdfast.endtoend.site;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.endtoend.site.History.Write;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.holdfast.endtoend.site.History.Write;
 
 class HistoryTest {
 
@@ -22,17 +23,23 @@ class HistoryTest {
     void reportsWriteSentToFormerPrimaryAfterTakeover() {
         Write stale = write("a", 1, 4, 5);
 
-        assertThat(history(write("a", 1, 0, 1), write("b", 2, 2, 3), stale, write("b", 2, 6, 7)).splitBrain()).containsExactly(stale);
+        assertThat(history(write("a", 1, 0, 1), write("b", 2, 2, 3), stale, write("b", 2, 6, 7))
+                        .splitBrain())
+                .containsExactly(stale);
     }
 
     @Test
     void allowsLateAcknowledgmentFromPausedPrimary() {
-        assertThat(history(write("a", 1, 0, 5), write("b", 2, 2, 3), write("b", 2, 6, 7)).splitBrain()).isEmpty();
+        assertThat(history(write("a", 1, 0, 5), write("b", 2, 2, 3), write("b", 2, 6, 7))
+                        .splitBrain())
+                .isEmpty();
     }
 
     @Test
     void allowsFormerPrimaryToBePromotedAgain() {
-        assertThat(history(write("a", 1, 0, 1), write("b", 2, 2, 3), write("a", 3, 4, 5)).splitBrain()).isEmpty();
+        assertThat(history(write("a", 1, 0, 1), write("b", 2, 2, 3), write("a", 3, 4, 5))
+                        .splitBrain())
+                .isEmpty();
     }
 
     @Test
