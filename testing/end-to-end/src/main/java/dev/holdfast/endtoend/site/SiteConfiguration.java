@@ -167,6 +167,8 @@ final class SiteConfiguration {
         settings.put(Services.REGION, region);
         Map<String, String> environment = new HashMap<>(runtime.combinedEnvironment(settings));
         environment.put("HOLDFAST_STORE_URL", jdbcUrl(sites, SiteProcess.STORE.port()));
+        // As many carrier threads as four JVMs would have on two cores.
+        environment.put("JDK_JAVA_OPTIONS", "-Djdk.virtualThreadScheduler.parallelism=8");
         environment.put("HOLDFAST_STORE_USERNAME", SUPERUSER);
         environment.put("HOLDFAST_STORE_PASSWORD", secrets.get(Secrets.DATABASE));
         return new Launch(
