@@ -53,6 +53,8 @@ tags:
   description: "Roll releases out and back."
 - name: "Snapshots"
   description: "Keep named database snapshots, and export or import the state of the control plane."
+- name: "Store"
+  description: "Inspect and operate the highly available state store."
 - name: "Journal"
   description: "Audit and follow state changes."
 - name: "Gateway"
@@ -6861,6 +6863,191 @@ paths:
               schema:
                 $ref: "#/components/schemas/StatusView"
     x-service: "gateway-service"
+  /api/v1/store:
+    get:
+      tags:
+      - "Store"
+      summary: "Get the store cluster"
+      description: "Works while the store is down. The events are copied to the journal as `STORE_CHANGED`."
+      operationId: "getStore"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/store/degrade:
+    post:
+      tags:
+      - "Store"
+      summary: "Run the store without a standby"
+      description: "Lets the store's primary acknowledge commits alone until a standby has caught up. Requires the scope `admin`."
+      operationId: "degradeStore"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DegradeRequest"
+            example:
+              reason: "Both standbys are lost"
+        required: true
+      responses:
+        "200":
+          description: "Dry run: the resulting state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/store/failover:
+    post:
+      tags:
+      - "Store"
+      summary: "Start a failover of the store"
+      description: "Replaces the store's primary regardless of its health. With `allowDataLoss`, this recovers from the permanent loss of two nodes."
+      operationId: "startStoreFailover"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FailoverRequest"
+            example:
+              reason: "Failover drill"
+      responses:
+        "200":
+          description: "Dry run: the resulting state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/store/switchover:
+    post:
+      tags:
+      - "Store"
+      summary: "Start a switchover of the store"
+      description: "Moves the store's primary without data loss. It cannot be scheduled. Like the other requests to the store cluster, it fails with `store-not-managed` if the store is external or a single server."
+      operationId: "startStoreSwitchover"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SwitchoverRequest"
+            example:
+              reason: "Planned maintenance"
+      responses:
+        "200":
+          description: "Dry run: the resulting state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
 components:
   securitySchemes:
     bearer:
@@ -13235,6 +13422,111 @@ components:
           description: "Whether clients stay on a node or in a region. Defaults to `NODE`."
       required:
       - "name"
+    StoreEvent:
+      type: "object"
+      properties:
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Time of the decision."
+        type:
+          type: "string"
+          description: "Event type, as in the journal of other clusters."
+        actor:
+          type: "string"
+          description: "Token or service that caused the event."
+        message:
+          type: "string"
+          description: "Human-readable description."
+    StoreView:
+      type: "object"
+      properties:
+        managed:
+          type: "boolean"
+          description: "Whether Holdfast runs the store as a cluster. If not, the other fields are absent or empty."
+        recordLocation:
+          type: "string"
+          description: "etcd key or ConfigMap that holds the primary record."
+        primary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "The only node that may be primary in this epoch. Absent before bootstrap."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Increases whenever the primary may change."
+        phase:
+          type: "string"
+          enum:
+          - "STEADY"
+          - "SUSPECTED"
+          - "FENCING"
+          - "PROMOTING"
+          - "REPOINTING"
+          - "VERIFYING"
+          - "RECOVERING"
+          - "BLOCKED"
+          description: "Phase of the failover state machine."
+        guaranteed:
+          $ref: "#/components/schemas/SyncQuorum"
+          description: "Synchronous quorum that is guaranteed to have every acknowledged change."
+        blocked:
+          $ref: "#/components/schemas/Rejection"
+          description: "Reason that no action is taken despite a fault."
+        readiness:
+          $ref: "#/components/schemas/FailoverReadiness"
+          description: "Whether the nodes could fail over now. Does not cover etcd or the Kubernetes API."
+        problems:
+          type: "array"
+          items:
+            type: "string"
+          description: "Reasons that the store is not fully redundant. Empty if it would survive the loss of any node."
+        nodes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StoreViewStoreNodeView"
+          description: "The three nodes, as the responding replica sees them."
+        events:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StoreEvent"
+          description: "Up to 50 recent decisions, oldest first."
+    StoreViewStoreNodeView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Configured region."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Configured zone."
+        state:
+          type: "string"
+          description: "State of the server, such as `RUNNING`, or `UNREACHABLE` if its agent does not respond."
+        role:
+          type: "string"
+          enum:
+          - "PRIMARY"
+          - "STANDBY"
+          description: "Role of a running server."
+        upstream:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node from which a standby streams."
+        position:
+          $ref: "#/components/schemas/WalPosition"
+          description: "Timeline and flush LSN of a running server."
     Strategy:
       type: "object"
       properties:
