@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.ssl.NonValidatingFactory;
@@ -31,7 +33,7 @@ final class AdminSession implements AutoCloseable {
     private final PoolerTarget target;
     private final String name;
     private volatile @Nullable Connection connection;
-    private volatile boolean closed;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     AdminSession(PoolerTarget target, String name) {
         this.target = target;
@@ -87,7 +89,7 @@ final class AdminSession implements AutoCloseable {
             tls.ca().ifPresent(ca -> login.setProperty(PoolerSocketFactory.CA, ca));
         });
         connection = new Driver().connect("jdbc:postgresql://" + target.instance() + "/pgbouncer", login);
-        if (closed) {
+        if (closed.getCount() == 0) {
             close();
         }
     }
@@ -110,7 +112,9 @@ final class AdminSession implements AutoCloseable {
         // PAUSE fails a server login that is in progress, after which PgBouncer rejects clients for server_login_retry.
         while (!show("POOLS", "database", target.database(), "sv_login").stream()
                 .allMatch("0"::equals)) {
-            Thread.sleep(LOGIN_POLL_INTERVAL);
+            if (closed.await(LOGIN_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new SQLException("the admin session was closed");
+            }
         }
         execute("PAUSE");
     }
@@ -137,7 +141,7 @@ final class AdminSession implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        closed.countDown();
         Connection open = connection;
         if (open != null) {
             try {

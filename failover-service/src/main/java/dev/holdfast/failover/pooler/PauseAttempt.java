@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ final class PauseAttempt implements Runnable {
     private final Duration stepTimeout;
     private final Instant expiresAt;
     private final long expiresAtNanos;
+    private final Semaphore wakeups = new Semaphore(0);
 
     private List<PoolerTarget> toResume = List.of();
     private volatile Optional<Result> result = Optional.empty();
@@ -98,14 +101,24 @@ final class PauseAttempt implements Runnable {
         }
         try {
             while (!toResume.isEmpty() && needsPause()) {
-                Thread.sleep(CACHE_POLL_INTERVAL);
+                awaitWakeup(CACHE_POLL_INTERVAL);
             }
             while (!resume() && !isStoreAvailable()) {
-                Thread.sleep(RETRY_INTERVAL);
+                awaitWakeup(RETRY_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Ends the current wait early, because the store has responded and the record may have changed. */
+    void wake() {
+        wakeups.drainPermits();
+        wakeups.release();
+    }
+
+    private void awaitWakeup(Duration timeout) throws InterruptedException {
+        var _ = wakeups.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private Result pause() {

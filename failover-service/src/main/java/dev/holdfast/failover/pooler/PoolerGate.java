@@ -33,6 +33,9 @@ public final class PoolerGate {
      */
     public List<NodeCommand> filter(
             List<NodeCommand> commands, ClusterPrimary stored, ClusterSettings settings, ReconcileContext context) {
+        if (attempt != null) {
+            attempt.wake();
+        }
         if (!stored.record().awaitsPoolers() || commands.stream().noneMatch(NodeCommand.Fence.class::isInstance)) {
             return commands;
         }
