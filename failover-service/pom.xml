@@ -47,6 +47,13 @@
       <artifactId>jetcd-core</artifactId>
       <version>${jetcd.version}</version>
     </dependency>
+    <!-- The compiler needs the annotations of the JDBC driver's classes. -->
+    <dependency>
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>${checker-qual.version}</version>
+      <scope>provided</scope>
+    </dependency>
 
     <dependency>
       <groupId>dev.holdfast</groupId>
