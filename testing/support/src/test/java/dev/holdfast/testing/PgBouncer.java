@@ -124,6 +124,11 @@ public final class PgBouncer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.destroyForcibly().onExit().join();
-        FileSystemUtils.deleteRecursively(directory);
+        try (Stream<Path> files = Files.list(directory)) {
+for (Path file : files.toList()) {
+Files.delete(file);
+}
+}
+Files.delete(directory);
     }
 }
