@@ -78,9 +78,14 @@ final class ChaosBenchmark extends Benchmark {
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
+        try (ThreeSites installation = ThreeSites.start(data.resolve("holdfast"), ThreeSites.Storage.SMALL_DISKS)) {
+            return runRounds(installation);
+        }
+    }
+
+    private BenchmarkResult runRounds(ThreeSites installation) throws Exception {
         SiteTraffic.Commit commit = disableFencing ? SiteTraffic.Commit.LOCAL : SiteTraffic.Commit.QUORUM;
-        try (ThreeSites installation = ThreeSites.start(data.resolve("holdfast"), ThreeSites.Storage.SMALL_DISKS);
-                SiteTraffic traffic = SiteTraffic.start(installation, commit)) {
+        try (SiteTraffic traffic = SiteTraffic.start(installation, commit)) {
             ChaosSchedule schedule = new ChaosSchedule(seed);
             List<CompletedRound> rounds = new ArrayList<>();
             rounds.add(run(disableFencing ? unfencedPrimary(installation) : schedule.next(), installation, traffic));
