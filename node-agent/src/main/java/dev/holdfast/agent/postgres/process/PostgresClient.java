@@ -189,13 +189,15 @@ public final class PostgresClient implements AutoCloseable {
 
     static ServerObservation observe(Connection connection) throws SQLException {
         List<Standby> standbys = new ArrayList<>();
-        try (Statement statement = connection.createStatement()) {
-            try (ResultSet row = statement.executeQuery(STANDBYS)) {
+        // The driver caches only prepared statements. Otherwise, the server would plan both queries for every poll.
+        try (PreparedStatement standbyQuery = connection.prepareStatement(STANDBYS);
+                PreparedStatement serverQuery = connection.prepareStatement(OBSERVE)) {
+            try (ResultSet row = standbyQuery.executeQuery()) {
                 while (row.next()) {
                     standbys.add(readStandby(row));
                 }
             }
-            try (ResultSet row = statement.executeQuery(OBSERVE)) {
+            try (ResultSet row = serverQuery.executeQuery()) {
                 row.next();
                 return readObservation(row, standbys);
             }
