@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.springframework.util.FileSystemUtils;
 
 /** A real PgBouncer in transaction mode. The database {@code app}, and any other name, leads to one server. */
 public final class PgBouncer implements AutoCloseable {
@@ -125,10 +124,10 @@ public final class PgBouncer implements AutoCloseable {
     public void close() throws IOException {
         process.destroyForcibly().onExit().join();
         try (Stream<Path> files = Files.list(directory)) {
-for (Path file : files.toList()) {
-Files.delete(file);
-}
-}
-Files.delete(directory);
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(directory);
     }
 }
