@@ -80,6 +80,10 @@ class FailureDomainSimulationTest {
             degradeIfOneNodeCanRemain(world);
             for (SimulatedNode node : nodesIn(world, WEST)) {
                 world.runUntil(world.now() + world.random.nextInt(2000));
+                // Losing a candidate whose new timeline was never observed needs an operator (ADR 10, decision 12).
+                while (world.store.record().phase() == FailoverPhase.PROMOTING) {
+                    world.runUntil(world.now() + 10);
+                }
                 node.crashMachine();
             }
             assertWritesResume(world, nodesIn(world, WEST));
