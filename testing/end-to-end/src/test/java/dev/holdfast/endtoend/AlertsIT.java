@@ -49,8 +49,7 @@ class AlertsIT {
 
     private final int alertmanagerPort = FreePort.find();
     private final int webhookPort = FreePort.find();
-    private final List<Integer> nodePorts =
-            Stream.generate(FreePort::find).distinct().limit(SERVERS).toList();
+    private final List<Integer> nodePorts = new ArrayList<>();
     private final List<HttpServer> west = new ArrayList<>();
     private final List<String> expected = new ArrayList<>();
 
@@ -83,6 +82,12 @@ class AlertsIT {
         webhook = new WebhookRecorder(host, webhookPort);
         alertmanager = new Alertmanager(directory.resolve("alertmanager"), host, alertmanagerPort);
         alertmanager.start();
+        // Chosen last, because the other servers could otherwise take one of them.
+        Stream.generate(FreePort::find)
+                .filter(port -> port != alertmanagerPort && port != webhookPort)
+                .distinct()
+                .limit(SERVERS)
+                .forEach(nodePorts::add);
         startRegion();
         ControlApi control = suite.control();
         control.put("/api/v1/regions/west", "{\"zones\": [\"a\"]}");
