@@ -331,12 +331,14 @@ class BackupFaultsOnPostgresIT {
         }
     }
 
-    /** Changes one byte, which the file's checksum must reveal. */
+    /** Changes many bytes, because a compressed file with one flipped bit can still decode to the same content. */
     private String failWithDamaged(BackupNode node, BackupLocation location, String name) throws IOException {
         Path file = find(name);
         byte[] original = Files.readAllBytes(file);
         byte[] damaged = original.clone();
-        damaged[100] ^= 1;
+        for (int offset = 100; offset < 132; offset++) {
+            damaged[offset] = (byte) ~damaged[offset];
+        }
         Files.write(file, damaged);
         try {
             return node.fail(location, verify());
