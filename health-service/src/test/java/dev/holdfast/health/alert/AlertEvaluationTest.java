@@ -102,6 +102,45 @@ class AlertEvaluationTest {
     }
 
     @Test
+    void regionWhoseVerdictsTakeMinutesIsOneAlert() {
+        List<Node> west = world.declare("web", Collections.nCopies(100, "west"));
+        for (int i = 0; i < 100; i += 8) {
+            fail(west.subList(i, Math.min(i + 8, 100)), 10);
+        }
+        world.run(60);
+
+        assertThat(world.firingRules()).containsExactly(AlertType.REGION_DOWN);
+    }
+
+    @Test
+    void nodesFireOnceFailureStopsSpreading() {
+        List<Node> west = world.declare("web", Collections.nCopies(10, "west"));
+        fail(west.subList(0, 2), 20);
+        fail(west.subList(2, 3), 20);
+        assertThat(world.firing()).isEmpty();
+
+        world.run(20);
+        assertThat(world.firingRules()).hasSize(3).containsOnly(AlertType.NODE_DOWN);
+    }
+
+    @Test
+    void flappingNodesDelayWarningsOnlyUntilTimeoutAndNeverCriticalAlerts() {
+        List<Node> web = new ArrayList<>(world.declare("web", Collections.nCopies(8, "west")));
+        fail(world.declare("api", List.of("west")), 0);
+        fail(web.subList(0, 1), 0);
+        for (int seconds = 20; seconds <= 240; seconds += 20) {
+            fail(web.subList(1, 2), 20);
+            world.setHealth(web.subList(1, 2), HealthStatus.HEALTHY);
+            Collections.swap(web, 1, 2);
+            if (seconds == 40 || seconds == 200) {
+                assertThat(world.firingRules()).containsExactly(AlertType.CLUSTER_DOWN);
+            }
+        }
+
+        assertThat(world.firingRules()).containsExactly(AlertType.CLUSTER_DOWN, AlertType.NODE_DOWN);
+    }
+
+    @Test
     void nodeThatStaysDownAfterItsRegionRecoversFires() {
         List<Node> west = world.declare("web", Collections.nCopies(20, "west"));
         fail(west, 60);

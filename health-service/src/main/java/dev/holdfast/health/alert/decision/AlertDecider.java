@@ -1,5 +1,6 @@
 package dev.holdfast.health.alert.decision;
 
+import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.Revision;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** Fires an alert when its condition has held for the rule's pending period, and resolves it when the condition ends. */
@@ -24,6 +26,9 @@ public final class AlertDecider {
 
     /** Makes the gradual recovery of a region one incident. It is limited, because the region's alert suppresses others. */
     static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
+
+    /** How long beyond its pending period a warning may wait while more nodes of its region fail. */
+    static final Duration SPREAD_TIMEOUT = Duration.ofMinutes(3);
 
     private AlertDecider() {}
 
@@ -39,7 +44,7 @@ public final class AlertDecider {
 
         List<Alert> fire = new ArrayList<>();
         breached.forEach((key, signal) -> {
-            Set<AlertKey> causes = conditions.causes().getOrDefault(key, Set.of());
+            Set<AlertKey> causes = conditions.causesOf(key);
             // While a cause fires, the pending period does not run. While one is pending, the alert only waits for it.
             if (firing.contains(key) || causes.stream().anyMatch(firing::contains)) {
                 return;
@@ -50,6 +55,8 @@ public final class AlertDecider {
                 fire.add(newAlert(signal, rule, since));
             }
         });
+        Map<AlertKey, Instant> lastEffects = lastEffectByPartialCause(state, conditions, timers);
+        fire.removeIf(alert -> awaitsSpreadingCause(alert, state, conditions, lastEffects));
         fire.sort(Comparator.comparing(Alert::severity).reversed().thenComparing(Alert::summary));
 
         List<AlertDecision.Resolution> resolve = new ArrayList<>();
@@ -72,6 +79,29 @@ public final class AlertDecider {
                 .filter(silence -> !silence.isActive(now))
                 .toList();
         return new AlertDecision(fire, resolve, release, ended, timers);
+    }
+
+    /** Returns, for each condition that partly holds, when the newest of its pending effects began. */
+    private static Map<AlertKey, Instant> lastEffectByPartialCause(
+            AlertState state, Conditions conditions, AlertDecision.Timers timers) {
+        Map<AlertKey, Instant> last = new HashMap<>();
+        timers.breachedSince()
+                .forEach((effect, since) -> conditions.causesOf(effect).stream()
+                        .filter(cause -> conditions.partial().contains(cause)
+                                && state.rule(cause.rule()).enabled())
+                        .forEach(cause -> last.merge(cause, since, BinaryOperator.maxBy(Comparator.naturalOrder()))));
+        return last;
+    }
+
+    /** The verdicts on a large region can take longer than a pending period to reach the region's threshold. */
+    private static boolean awaitsSpreadingCause(
+            Alert alert, AlertState state, Conditions conditions, Map<AlertKey, Instant> lastEffects) {
+        Duration pendingPeriod = state.rule(alert.rule()).pendingPeriod();
+        return alert.severity() == Severity.WARNING
+                && !hasElapsed(alert.startedAt(), pendingPeriod.plus(SPREAD_TIMEOUT), state.now())
+                && conditions.causesOf(alert.key()).stream()
+                        .map(cause -> lastEffects.getOrDefault(cause, alert.startedAt()))
+                        .anyMatch(last -> !hasElapsed(last, pendingPeriod, state.now()));
     }
 
     /** Returns an alert that is not stored yet. */
@@ -101,7 +131,7 @@ public final class AlertDecider {
         }
         if (!conditions.undecidable().contains(key)) {
             Instant since = continueTimer(key, before.clearSince(), after.clearSince(), now);
-            Duration delay = conditions.recovering().contains(key) ? RECOVERY_TIMEOUT : RESOLVE_DELAY;
+            Duration delay = conditions.partial().contains(key) ? RECOVERY_TIMEOUT : RESOLVE_DELAY;
             return hasElapsed(since, delay, now) ? Optional.of("the condition has ended") : Optional.empty();
         }
         if (!conditions.reporterIsLive()) {

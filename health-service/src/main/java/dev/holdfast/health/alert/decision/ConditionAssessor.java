@@ -41,8 +41,8 @@ public final class ConditionAssessor {
             AlertType.VERIFICATION_FAILED,
             AlertType.DRILL_OBJECTIVE_MISSED);
 
-    /** A region with a larger share of down nodes has not finished recovering. */
-    private static final int RECOVERED_PERCENT = 10;
+    /** A region with a larger share of down nodes is partly down: it may still be failing, or not have recovered yet. */
+    private static final int PARTIAL_PERCENT = 10;
 
     private static final AlertKey NO_QUORUM = new AlertKey(AlertType.NO_OBSERVER_QUORUM, Map.of());
 
@@ -51,7 +51,7 @@ public final class ConditionAssessor {
     private final Map<String, Node> nodes = new HashMap<>();
     private final List<Signal> signals = new ArrayList<>();
     private final Map<AlertKey, Set<AlertKey>> causes = new HashMap<>();
-    private final Set<AlertKey> recovering = new HashSet<>();
+    private final Set<AlertKey> partial = new HashSet<>();
 
     private ConditionAssessor(ClusterState cluster, AlertState alerts) {
         this.cluster = cluster;
@@ -88,7 +88,7 @@ public final class ConditionAssessor {
                 assessor.signals,
                 assessor.causes,
                 undecidable,
-                assessor.recovering,
+                assessor.partial,
                 liveServices.contains(FAILOVER_SERVICE));
     }
 
@@ -105,8 +105,8 @@ public final class ConditionAssessor {
             AlertKey key = regionDown(region);
             int failed = down.getOrDefault(region, 0);
             long percent = 100L * failed / count;
-            if (percent > RECOVERED_PERCENT) {
-                recovering.add(key);
+            if (percent > PARTIAL_PERCENT) {
+                partial.add(key);
             }
             signals.add(new Signal(
                     key.rule(),

@@ -10,12 +10,17 @@ import java.util.Set;
  *
  * @param causes for each condition, the conditions that would explain it
  * @param undecidable the firing alerts that have no signal although their resource exists
- * @param recovering the conditions that are below their threshold, but not over yet
+ * @param partial the conditions that hold in part, whether or not they reach their threshold
  * @param reporterIsLive whether failover-service, which reports most signals, has a current report
  */
 public record Conditions(
         List<Signal> signals,
         Map<AlertKey, Set<AlertKey>> causes,
         Set<AlertKey> undecidable,
-        Set<AlertKey> recovering,
-        boolean reporterIsLive) {}
+        Set<AlertKey> partial,
+        boolean reporterIsLive) {
+
+    Set<AlertKey> causesOf(AlertKey effect) {
+        return causes.getOrDefault(effect, Set.of());
+    }
+}
