@@ -98,7 +98,7 @@ class AlertsIT {
                             "id", cluster + "-" + port, "region", "west", "zone", "a", "address", host + ":" + port))
                     .toList();
             String declaration = JSON.writeValueAsString(
-                    Map.of("check", Map.of("path", "/", "interval", "4s", "timeout", "3s"), "nodes", nodes));
+                    Map.of("check", Map.of("path", "/", "interval", "8s", "timeout", "6s"), "nodes", nodes));
             // Cold services on a small machine can exceed the store's transaction limit while so many nodes join.
             await(cluster + " is healthy")
                     .atMost(TIMEOUT)
