@@ -34,10 +34,10 @@ class DatabaseInstallationIT {
     private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(3);
 
     /**
-     * From the death of a controller until a write is verified. The work after the takeover is CPU-bound, because the successor has just
-     * started: it took up to 2.7 s on two busy cores. The limit detects a successor that waits for a timeout.
+     * The default timeout of a failover phase. The work after a takeover is CPU-bound and depends on the machine, so the
+     * test only excludes a successor that waits for this timeout.
      */
-    private static final Duration VERIFICATION_LIMIT = Duration.ofSeconds(7);
+    private static final Duration PHASE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final String LEASE = "primary-db";
 
@@ -85,6 +85,7 @@ class DatabaseInstallationIT {
     @ParameterizedTest
     @ValueSource(strings = {"PROMOTING", "REPOINTING", "VERIFYING", "RECOVERING"})
     void completesFailoverWhenControllerIsKilledBeforePhase(String phase) throws Exception {
+        long epochBefore = database.control().epoch();
         String holder = leaseHolderProcess();
         String leaseHolder = suite.lease(LEASE).holder();
         AtomicReference<Instant> takenOverAt = new AtomicReference<>(Instant.MAX);
@@ -105,7 +106,12 @@ class DatabaseInstallationIT {
             Duration takeover = Duration.between(timing.killedAt(), takenOverAt.get());
             System.out.println("lease taken over after " + takeover.toMillis() + " ms");
             assertThat(takeover).as("time to take over the lease").isLessThanOrEqualTo(TAKEOVER_LIMIT);
-            assertThat(timing.untilVerified()).as("time to a verified write").isLessThanOrEqualTo(VERIFICATION_LIMIT);
+            assertThat(timing.untilVerified().minus(takeover))
+                    .as("time from the takeover to a verified write")
+                    .isLessThan(PHASE_TIMEOUT);
+            assertThat(database.control().epoch())
+                    .as("the successor continues the failover instead of starting another")
+                    .isEqualTo(epochBefore + 1);
         } finally {
             suite.supervisor().restart(holder, TIMEOUT);
         }
