@@ -157,7 +157,8 @@ public final class DistributedSuite implements AutoCloseable {
         for (ProcessDefinition process : processes) {
             supervisor.awaitReady(process.name(), START_TIMEOUT);
         }
-        declare();
+        control().put("/api/v1/regions/local", "{\"zones\": [\"a\"]}");
+        declareSample(CHECK);
     }
 
     private List<ProcessDefinition> replicas(String service, List<Integer> ports)
@@ -246,16 +247,19 @@ public final class DistributedSuite implements AutoCloseable {
         nodesSynchronized = true;
     }
 
-    private void declare() throws IOException, InterruptedException {
+    /** Declares the sample cluster with this health check. */
+    void declareSample(Map<String, String> check) throws IOException, InterruptedException {
         String restart = "http://127.0.0.1:" + deployer.getAddress().getPort() + "/{node}";
         Map<String, Object> cluster = Map.of(
-                "routes", List.of(Map.of("host", "*", "pathPrefix", "/")),
-                "check", CHECK,
-                "restart", Map.of("url", restart),
-                "nodes", NODES.stream().map(this::declaration).toList());
-        ControlApi control = control();
-        control.put("/api/v1/regions/local", "{\"zones\": [\"a\"]}");
-        control.put(CLUSTER, JSON.writeValueAsString(cluster));
+                "routes",
+                List.of(Map.of("host", "*", "pathPrefix", "/")),
+                "check",
+                check,
+                "restart",
+                Map.of("url", restart),
+                "nodes",
+                NODES.stream().map(this::declaration).toList());
+        control().put(CLUSTER, JSON.writeValueAsString(cluster));
     }
 
     private Map<String, String> declaration(String node) {

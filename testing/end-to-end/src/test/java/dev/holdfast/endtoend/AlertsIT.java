@@ -44,6 +44,9 @@ class AlertsIT {
     private static final int CLUSTERS = 10;
     private static final int SERVERS = 100;
 
+    /** Tolerates the delays that three observers of 1,000 nodes cause on two cores. */
+    private static final Map<String, String> CHECK = Map.of("path", "/", "interval", "8s", "timeout", "6s");
+
     /** Longer than the pending period of {@code NODE_DOWN}, so that an alert that is not suppressed would arrive. */
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(40);
 
@@ -78,6 +81,7 @@ class AlertsIT {
                         "webhook",
                         "holdfast.alerts.receivers.hook.url",
                         "http://" + address + ":" + webhookPort));
+        suite.declareSample(CHECK);
         host = suite.network(1).outerAddress();
         webhook = new WebhookRecorder(host, webhookPort);
         alertmanager = new Alertmanager(directory.resolve("alertmanager"), host, alertmanagerPort);
@@ -97,8 +101,7 @@ class AlertsIT {
                     .map(port -> Map.of(
                             "id", cluster + "-" + port, "region", "west", "zone", "a", "address", host + ":" + port))
                     .toList();
-            String declaration = JSON.writeValueAsString(
-                    Map.of("check", Map.of("path", "/", "interval", "8s", "timeout", "6s"), "nodes", nodes));
+            String declaration = JSON.writeValueAsString(Map.of("check", CHECK, "nodes", nodes));
             // Cold services on a small machine can exceed the store's transaction limit while so many nodes join.
             await(cluster + " is healthy")
                     .atMost(TIMEOUT)
