@@ -18,6 +18,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.http.converter.HttpMessageNotWritableException;
 import org.springframework.validation.method.ParameterValidationResult;
 import org.springframework.web.bind.MethodArgumentNotValidException;
 import org.springframework.web.bind.MissingRequestValueException;
@@ -27,6 +28,7 @@ import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
+import org.springframework.web.util.DisconnectedClientHelper;
 import tools.jackson.core.JacksonException;
 
 /** Converts every exception from a controller to a problem response with a stable code. */
@@ -53,7 +55,11 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<Object> handleUnexpected(Exception e) {
-        log.error("a request failed unexpectedly", e);
+        if (e instanceof HttpMessageNotWritableException && DisconnectedClientHelper.isClientDisconnectedException(e)) {
+            log.debug("the client disconnected before the response was complete", e);
+        } else {
+            log.error("a request failed unexpectedly", e);
+        }
         return problems.problemResponse(
                 ProblemCode.INTERNAL_ERROR, "An unexpected error occurred. Search the log for the trace ID.");
     }
