@@ -292,7 +292,8 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 ImpactEstimator.primariesIn(region, observed.state()).stream()
                         .filter(cluster -> !switchoverCandidates(cluster, region, observed.state())
                                 .isEmpty())
-                        .toList());
+                        .toList(),
+                ImpactEstimator.dependentClusters(region, observed.state()));
     }
 
     private static List<NodeId> switchoverCandidates(ClusterId cluster, RegionId region, ClusterState state) {

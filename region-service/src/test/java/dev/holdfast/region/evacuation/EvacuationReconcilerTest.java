@@ -199,6 +199,26 @@ class EvacuationReconcilerTest {
     }
 
     @Test
+    void skipsStabilizationWindowIfOnlyThisRegionCanServeACluster() {
+        store.change(change -> {
+            change.record(entry(EventType.CLUSTER_DECLARED));
+            change.put(cluster("wiki"));
+            return change.put(node("wiki-1", "wiki", "eu", "a").withSynchronizedIn(Optional.of(0L)));
+        });
+        fail("eu-1", "eu-2", "wiki-1");
+        run(5);
+        down.removeAll(List.of("eu-1", "eu-2"));
+        updateVerdicts();
+        run(10);
+        assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
+
+        down.clear();
+        updateVerdicts();
+        run(2);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(10));
+    }
+
+    @Test
     void evacuatesFailedRegionAndFailsBackInStagesAfterRecovery() {
         fail("eu-1", "eu-2");
         run(4);

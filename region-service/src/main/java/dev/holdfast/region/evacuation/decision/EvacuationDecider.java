@@ -256,6 +256,13 @@ public final class EvacuationDecider {
                     Optional.of(ControlSetting.on(100)),
                     List.of());
         }
+        if (canFailBackAutomatically
+                && healthySince.isPresent()
+                && !snapshot.dependentClusters().isEmpty()) {
+            String reason = "skipped the stabilization window because no other region can serve cluster "
+                    + snapshot.dependentClusters().getFirst();
+            return withoutActions(updated.transitionTo(Phase.FAILING_BACK, reason, now));
+        }
         boolean shouldFailBack = canFailBackAutomatically
                 && healthySince
                         .filter(since -> !now.isBefore(since.plus(plan.stabilizationWindow())))

@@ -17,6 +17,7 @@ import java.util.List;
  * @param loads the loads that determine whether the other regions can absorb more traffic
  * @param unreadyApplications applications whose instances are not yet ready where the traffic moves next
  * @param primaries clusters whose primary is in the region and can move to another region
+ * @param dependentClusters clusters that are unavailable only because the region is off
  */
 public record EvacuationSnapshot(
         Instant now,
@@ -26,10 +27,12 @@ public record EvacuationSnapshot(
         boolean otherRegionHealthy,
         RegionLoads loads,
         List<ClusterId> unreadyApplications,
-        List<ClusterId> primaries) {
+        List<ClusterId> primaries,
+        List<ClusterId> dependentClusters) {
 
     public EvacuationSnapshot {
         unreadyApplications = List.copyOf(unreadyApplications);
         primaries = List.copyOf(primaries);
+        dependentClusters = List.copyOf(dependentClusters);
     }
 }

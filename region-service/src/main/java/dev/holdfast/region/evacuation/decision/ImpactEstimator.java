@@ -10,6 +10,7 @@ import dev.holdfast.region.load.RegionLoads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Estimates the impact of losing a region on the other regions. */
 public final class ImpactEstimator {
@@ -53,6 +54,23 @@ public final class ImpactEstimator {
                                 .count()
                         < MIN_REDUNDANT_NODES)
                 .map(cluster -> cluster.cluster().id())
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns the clusters that have no serving node, but would have one if the region were on. Excludes PostgreSQL,
+     * whose primary serves regardless of routing controls.
+     */
+    public static List<ClusterId> dependentClusters(RegionId region, ClusterState state) {
+        return state.clusters().values().stream()
+                .filter(cluster -> cluster.cluster().settings().postgresql().isEmpty())
+                .filter(cluster -> cluster.nodes().stream().noneMatch(cluster::takesTraffic))
+                .filter(cluster -> cluster.nodes().stream()
+                        .anyMatch(node -> node.region().equals(region) && cluster.couldTakeTraffic(node)))
+                .map(cluster -> cluster.cluster().id())
+                .filter(id ->
+                        !state.off().byCluster().getOrDefault(id, Set.of()).contains(region))
                 .sorted()
                 .toList();
     }

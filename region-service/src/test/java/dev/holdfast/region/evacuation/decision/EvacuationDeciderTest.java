@@ -99,7 +99,8 @@ class EvacuationDeciderTest {
                     otherRegionHealthy,
                     new RegionLoads(Map.of(SHOP, Map.of(EU, evacuatedLoad, US, otherLoad)), Map.of(), trafficKnown),
                     unreadyApplications,
-                    primaries));
+                    primaries,
+                    List.of()));
             evacuation = decision.next();
             control = decision.control().orElse(control);
             primaries.removeIf(

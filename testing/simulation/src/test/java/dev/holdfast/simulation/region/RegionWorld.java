@@ -434,6 +434,7 @@ final class RegionWorld {
                 hasOtherHealthyRegion(id),
                 new RegionLoads(Map.of(SHOP, loads), Map.of(), true),
                 underprovisionedClusters(running),
+                List.of(),
                 List.of()));
         if (decision.control().isEmpty() || setControl(id, decision.control().get(), "evacuation")) {
             evacuations.put(id, decision.next());
