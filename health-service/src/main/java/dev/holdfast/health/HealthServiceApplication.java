@@ -1,5 +1,6 @@
 package dev.holdfast.health;
 
+import dev.holdfast.platform.web.VirtualThreadWatchdog;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
@@ -8,6 +9,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 public class HealthServiceApplication {
 
     public static void main(String[] arguments) {
+        VirtualThreadWatchdog.install();
         SpringApplication.run(HealthServiceApplication.class, arguments);
     }
 }

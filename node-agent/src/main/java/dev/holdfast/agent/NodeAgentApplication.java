@@ -1,5 +1,6 @@
 package dev.holdfast.agent;
 
+import dev.holdfast.platform.web.VirtualThreadWatchdog;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
@@ -11,6 +12,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 public class NodeAgentApplication {
 
     public static void main(String[] arguments) {
+        VirtualThreadWatchdog.install();
         SpringApplication.run(NodeAgentApplication.class, arguments);
     }
 }
