@@ -198,8 +198,7 @@ class EvacuationReconcilerTest {
                         change, EU, Evacuation.Cause.MANUAL, SETTINGS.automaticEvacuationPlan(), impact, "ada", ""));
     }
 
-    @Test
-    void skipsStabilizationWindowIfOnlyThisRegionCanServeACluster() {
+    private void failAndRecoverWithSingleRegionCluster() {
         store.change(change -> {
             change.record(entry(EventType.CLUSTER_DECLARED));
             change.put(cluster("wiki"));
@@ -207,15 +206,40 @@ class EvacuationReconcilerTest {
         });
         fail("eu-1", "eu-2", "wiki-1");
         run(5);
-        down.removeAll(List.of("eu-1", "eu-2"));
-        updateVerdicts();
-        run(10);
         assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
-
         down.clear();
         updateVerdicts();
         run(2);
+    }
+
+    @Test
+    void keepsMinimumShareForSingleRegionClusterUntilFailback() {
+        failAndRecoverWithSingleRegionCluster();
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(1));
+        assertThat(newest().status()).contains("wiki");
+        run(58);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(1));
+        run(5);
         assertThat(control(EU)).isEqualTo(ControlSetting.on(10));
+
+        fail("eu-1", "eu-2");
+        run(2);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(1));
+        fail("wiki-1");
+        run(2);
+        assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
+        assertThat(newest().phase()).isEqualTo(Evacuation.Phase.EVACUATED);
+    }
+
+    @Test
+    void changingMinimumShareByHandEndsEvacuation() {
+        failAndRecoverWithSingleRegionCluster();
+
+        setControl(ControlSetting.on(50));
+        run(2);
+
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(50));
+        assertThat(newest().phase()).isEqualTo(Evacuation.Phase.ENDED);
     }
 
     @Test

@@ -30,6 +30,8 @@ public final class EvacuationDecider {
      */
     private static final double ERROR_PERCENT_TOLERANCE = 10;
 
+    private static final ControlSetting MINIMUM_SHARE = ControlSetting.on(Evacuation.MINIMUM_SHARE);
+
     private final EvacuationSnapshot snapshot;
     private final Evacuation evacuation;
     private final EvacuationPlan plan;
@@ -87,6 +89,11 @@ public final class EvacuationDecider {
     private Optional<ControlSetting> expectedControl() {
         boolean untouched = evacuation.phase() == Phase.MOVING_PRIMARIES
                 || (evacuation.phase() == Phase.DRAINING && evacuation.stage() == 0);
+        if (evacuation.phase() == Phase.FAILING_BACK
+                && evacuation.stage() == 0
+                && snapshot.control().equals(MINIMUM_SHARE)) {
+            return Optional.of(MINIMUM_SHARE); // Remains from the previous phase until the first stage starts.
+        }
         int moved = evacuation.movedPercent();
         return untouched
                 ? Optional.empty()
@@ -111,7 +118,7 @@ public final class EvacuationDecider {
         Evacuation next = evacuation
                 .withCause(Cause.FAILURE)
                 .transitionTo(Phase.EVACUATED, "the region failed again during failback", now);
-        return new Decision(next, Optional.of(ControlSetting.OFF), List.of());
+        return keepOutOfService(next, List.of());
     }
 
     private Decision decideMovingPrimaries() {
@@ -256,13 +263,6 @@ public final class EvacuationDecider {
                     Optional.of(ControlSetting.on(100)),
                     List.of());
         }
-        if (canFailBackAutomatically
-                && healthySince.isPresent()
-                && !snapshot.dependentClusters().isEmpty()) {
-            String reason = "skipped the stabilization window because no other region can serve cluster "
-                    + snapshot.dependentClusters().getFirst();
-            return withoutActions(updated.transitionTo(Phase.FAILING_BACK, reason, now));
-        }
         boolean shouldFailBack = canFailBackAutomatically
                 && healthySince
                         .filter(since -> !now.isBefore(since.plus(plan.stabilizationWindow())))
@@ -271,7 +271,35 @@ public final class EvacuationDecider {
             return withoutActions(updated.transitionTo(
                     Phase.FAILING_BACK, "the region has been healthy for the entire stabilization window", now));
         }
-        return new Decision(updated, Optional.empty(), evacuation.paused() ? List.of() : primariesToMove());
+        List<ClusterId> switchovers = evacuation.paused() ? List.of() : primariesToMove();
+        // A safety rule can reject the change of the control, which must not discard a change of health.
+        if (canFailBackAutomatically
+                && updated.equals(evacuation)
+                && evacuation.hasMinimumShare() != hasDependentClusters()) {
+            return keepOutOfService(evacuation.withStatus("the region is out of service"), switchovers);
+        }
+        return new Decision(updated, Optional.empty(), switchovers);
+    }
+
+    /**
+     * Turns a failed region off, or leaves it the minimum share while a cluster depends on it. Such a cluster receives
+     * all its traffic there, because a share applies only if another region is available.
+     */
+    private Decision keepOutOfService(Evacuation evacuated, List<ClusterId> switchovers) {
+        if (!hasDependentClusters()) {
+            return new Decision(evacuated.withMinimumShare(false), Optional.of(ControlSetting.OFF), switchovers);
+        }
+        String status = "%s; it keeps a share of %d%% because no other region can serve cluster %s"
+                .formatted(
+                        evacuated.status(),
+                        Evacuation.MINIMUM_SHARE,
+                        snapshot.dependentClusters().getFirst());
+        return new Decision(
+                evacuated.withMinimumShare(true).withStatus(status), Optional.of(MINIMUM_SHARE), switchovers);
+    }
+
+    private boolean hasDependentClusters() {
+        return !snapshot.dependentClusters().isEmpty();
     }
 
     private Decision decideFailingBack() {

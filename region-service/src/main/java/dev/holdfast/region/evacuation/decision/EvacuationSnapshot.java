@@ -17,7 +17,7 @@ import java.util.List;
  * @param loads the loads that determine whether the other regions can absorb more traffic
  * @param unreadyApplications applications whose instances are not yet ready where the traffic moves next
  * @param primaries clusters whose primary is in the region and can move to another region
- * @param dependentClusters clusters that are unavailable only because the region is off
+ * @param dependentClusters clusters that are available only if the region is on
  */
 public record EvacuationSnapshot(
         Instant now,

@@ -59,13 +59,14 @@ public final class ImpactEstimator {
     }
 
     /**
-     * Returns the clusters that have no serving node, but would have one if the region were on. Excludes PostgreSQL,
-     * whose primary serves regardless of routing controls.
+     * Returns the clusters that have a serving node only if the region is on. Excludes PostgreSQL, whose primary serves
+     * regardless of routing controls.
      */
     public static List<ClusterId> dependentClusters(RegionId region, ClusterState state) {
         return state.clusters().values().stream()
                 .filter(cluster -> cluster.cluster().settings().postgresql().isEmpty())
-                .filter(cluster -> cluster.nodes().stream().noneMatch(cluster::takesTraffic))
+                .filter(cluster -> cluster.nodes().stream()
+                        .noneMatch(node -> !node.region().equals(region) && cluster.takesTraffic(node)))
                 .filter(cluster -> cluster.nodes().stream()
                         .anyMatch(node -> node.region().equals(region) && cluster.couldTakeTraffic(node)))
                 .map(cluster -> cluster.cluster().id())

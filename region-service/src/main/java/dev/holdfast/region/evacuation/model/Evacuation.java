@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * The process of taking a region out of service and failing back to it.
  *
  * @param number the sequence number within the region, starting at 1
- * @param stage how many stages of the plan have started, during draining or failback
+ * @param stage how many stages of the plan have started, during draining or failback; while evacuated, 1 if the
+ *     region has the {@link #MINIMUM_SHARE}
  * @param since when the phase or its current stage started
  * @param healthySince since when the evacuated region, or the current stage, has been healthy; empty while it is not
  * @param stuck clusters whose primaries did not move out of the region in time
@@ -46,6 +47,9 @@ public record Evacuation(
         Revision version)
         implements EvacuationBuilder.With {
 
+    /** The percentage of its traffic that a failed region keeps while a cluster has serving nodes only there. */
+    public static final int MINIMUM_SHARE = 1;
+
     /** Why a region is evacuated. */
     public enum Cause {
         /** An operator requested the evacuation. Failback also requires an operator. */
@@ -60,7 +64,7 @@ public record Evacuation(
         DRAINING,
         /** Database primaries are being moved to other regions. */
         MOVING_PRIMARIES,
-        /** The region receives no traffic. */
+        /** The region receives no traffic, or only the {@link #MINIMUM_SHARE}. */
         EVACUATED,
         /** Traffic shifts back to the region in stages. */
         FAILING_BACK,
@@ -96,9 +100,19 @@ public record Evacuation(
         return switch (phase) {
             case MOVING_PRIMARIES, ENDED -> 0;
             case DRAINING -> atStage;
-            case EVACUATED -> 100;
+            case EVACUATED -> hasMinimumShare() ? 100 - MINIMUM_SHARE : 100;
             case FAILING_BACK -> 100 - atStage;
         };
+    }
+
+    /** Returns whether the region is evacuated, but keeps the {@link #MINIMUM_SHARE}. */
+    public boolean hasMinimumShare() {
+        return phase == Phase.EVACUATED && stage > 0;
+    }
+
+    /** Returns a copy whose region keeps the {@link #MINIMUM_SHARE} or is off. The phase must be {@code EVACUATED}. */
+    public Evacuation withMinimumShare(boolean keepsShare) {
+        return withStage(keepsShare ? 1 : 0);
     }
 
     /** Returns a copy in the next phase, with no stage started. */
