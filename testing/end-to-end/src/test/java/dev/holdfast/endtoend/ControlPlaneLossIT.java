@@ -21,7 +21,7 @@ class ControlPlaneLossIT {
     /** Timeout for all five control services to restart at once. Each needs about 30 s of two loaded cores. */
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(5);
 
-    /** Requests per second. Five JVMs that start at once leave the gateway a fraction of a core on a small machine. */
+    /** Requests per second. Starting JVMs leave the gateway, which may be cold, a fraction of a core. */
     private static final int RATE_DURING_RESTART = 50;
 
     private final RunningQuickstart quickstart;
@@ -34,7 +34,7 @@ class ControlPlaneLossIT {
 
     @Test
     void killingEachControlServiceInTurnFailsNoRequest() throws Exception {
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
+        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart.gateway(), RATE_DURING_RESTART)) {
             for (String service : ControlServices.NAMES) {
                 long before = quickstart.pid(service).orElseThrow();
                 quickstart.kill(service);
