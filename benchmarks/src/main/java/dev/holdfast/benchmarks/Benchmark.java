@@ -3,6 +3,7 @@ package dev.holdfast.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -47,10 +48,14 @@ public abstract class Benchmark implements Callable<Integer> {
     }
 
     private Path createDataDirectory() throws IOException {
-        Path data = folder.isPresent()
-                ? Files.createDirectories(folder.get())
-                : Files.createTempDirectory("holdfast-benchmark");
+        Path data = folder.isPresent() ? Files.createDirectories(folder.get()) : createTemporaryDirectory();
         System.out.println("data and logs in " + data);
         return data;
+    }
+
+    /** Other users may traverse the directory, because Patroni runs as the user postgres. */
+    private static Path createTemporaryDirectory() throws IOException {
+        Path directory = Files.createTempDirectory("holdfast-benchmark");
+        return Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
     }
 }
