@@ -45,7 +45,7 @@ class DisplayTest {
         cli.on("GET /alerts?limit=10", """
                 {'items': [{'id': 7, 'severity': 'WARNING', 'rule': 'NODE_DOWN', 'summary': 'db-3 is down.'}], 'next': '7'}""");
         cli.on("GET /status", STATUS).on("GET /clusters/db/replication", """
-                {'standbys': [{'node': 'db-2', 'lagBytes': 52428800, 'streaming': true}, {'node': 'db-3', 'streaming': false}]}""");
+                {'standbys': [{'node': 'db-2', 'lagBytes': 52428800, 'streaming': false}, {'node': 'db-3', 'streaming': false}]}""");
 
         assertThat(cli.run("status").assertExit(ExitCode.OK).out()).isEqualTo("""
                 Warning: the store is unreachable, so this is the gateway's last known state.
@@ -56,8 +56,8 @@ class DisplayTest {
                 Cluster db: 2 of 3 nodes healthy, primary db-1, STEADY, epoch 4
                 NODE   ROLE      HEALTH      STATE      TRAFFIC   REGION   ZONE   ADDRESS   LAG
                 db-1   PRIMARY   HEALTHY     ENABLED    yes       eu       a      h1:5432   -
-                db-2   STANDBY   DEGRADED    ENABLED    yes       eu       b      h2:5432   50 MiB
-                db-3   STANDBY   UNHEALTHY   DRAINING   no        eu       b      h3:5432   unknown, not streaming
+                db-2   STANDBY   DEGRADED    ENABLED    yes       eu       b      h2:5432   50 MiB, not streaming
+                db-3   STANDBY   UNHEALTHY   DRAINING   no        eu       b      h3:5432   unknown
                 Warning: automatic failover was paused by ann: Upgrade
                 Warning: durability is at risk: fsync is off
 

@@ -108,10 +108,9 @@ final class StatusReport {
 
     private static String lag(JsonNode cluster, String node) {
         for (JsonNode standby : cluster.at("/replication/standbys")) {
-            if (text(standby, "node").equals(node)) {
-                String lag = standby.hasNonNull("lagBytes")
-                        ? formatBytes(standby.path("lagBytes").asLong())
-                        : "unknown";
+            // Without a lag, an agent has not responded, so the standby may well be streaming.
+            if (text(standby, "node").equals(node) && standby.hasNonNull("lagBytes")) {
+                String lag = formatBytes(standby.path("lagBytes").asLong());
                 return standby.path("streaming").asBoolean(false) ? lag : lag + ", not streaming";
             }
         }
