@@ -70,12 +70,16 @@ final class StatusBenchmark extends Benchmark {
             ProcessBuilder status = new ProcessBuilder(script.toString(), "status");
             status.environment().putAll(holdfast.commandEnvironment());
             ProcessBuilder list = new ProcessBuilder(patroni.listCommand());
+            Path statusOutput = data.resolve("holdfast-status.txt");
+            Path listOutput = data.resolve("patronictl-list.txt");
             for (int run = 1 - WARM_UP_RUNS; run <= runOptions.runs(); run++) {
-                long statusMillis = time(status, data.resolve("holdfast-status.txt"), HOLDFAST_STANDBY);
-                long listMillis = time(list, data.resolve("patronictl-list.txt"), PATRONI_STANDBY);
+                long statusMillis = time(status, statusOutput);
+                long listMillis = time(list, listOutput);
                 System.out.println((run < 1 ? "warm-up" : run + "/" + runOptions.runs()) + " holdfast " + statusMillis
                         + " ms, patronictl " + listMillis + " ms");
                 if (run >= 1) {
+                    requireLag(statusOutput, HOLDFAST_STANDBY);
+                    requireLag(listOutput, PATRONI_STANDBY);
                     holdfastMillis.add(statusMillis);
                     patroniMillis.add(listMillis);
                 }
@@ -87,10 +91,9 @@ final class StatusBenchmark extends Benchmark {
     /**
      * Returns the elapsed time in milliseconds.
      *
-     * @throws IOException if the command fails or does not show the lag of both standbys
+     * @throws IOException if the command fails
      */
-    private static long time(ProcessBuilder command, Path output, Pattern standby)
-            throws IOException, InterruptedException {
+    private static long time(ProcessBuilder command, Path output) throws IOException, InterruptedException {
         command.redirectErrorStream(true).redirectOutput(output.toFile());
         long start = System.nanoTime();
         Process process = command.start();
@@ -99,12 +102,19 @@ final class StatusBenchmark extends Benchmark {
             throw new IOException(command.command() + " did not exit within " + TIMEOUT_SECONDS + " s");
         }
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        String text = Files.readString(output);
-        if (process.exitValue() != 0 || standby.matcher(text).results().count() != STANDBYS) {
-            throw new IOException(command.command() + " must succeed and show the lag of both standbys, but it exited"
-                    + " with " + process.exitValue() + " and printed:\n" + text);
+        if (process.exitValue() != 0) {
+            throw new IOException(
+                    command.command() + " exited with " + process.exitValue() + ":\n" + Files.readString(output));
         }
         return millis;
+    }
+
+    /** Not required during the warm-up: the first query of the agents by a replica can exceed its timeout. */
+    private static void requireLag(Path output, Pattern standby) throws IOException {
+        String text = Files.readString(output);
+        if (standby.matcher(text).results().count() != STANDBYS) {
+            throw new IOException(output + " must show the lag of both standbys:\n" + text);
+        }
     }
 
     private static BenchmarkResult result(List<Long> holdfast, List<Long> patroni)
