@@ -2,6 +2,7 @@ package dev.holdfast.region.deployment.api;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.Host;
@@ -24,6 +25,7 @@ public final class HostValidator {
             Optional<Host> existing,
             List<Instance> instances,
             Violations violations) {
+        declared.address().ifPresent(address -> checkAddress(address, violations));
         violations.checkId(declared.id(), id);
         if (region.isEmpty()) {
             violations.add("region", "region " + declared.region() + " is not declared");
@@ -48,5 +50,14 @@ public final class HostValidator {
         return !host.region().equals(declared.region())
                 || !host.address()
                         .equals(declared.address().orElse(declared.agent().host()));
+    }
+
+    /** The address becomes the host of each instance's endpoint, which must be readable again. */
+    private static void checkAddress(String address, Violations violations) {
+        try {
+            Endpoint.parse(new Endpoint(address, 1).toString());
+        } catch (IllegalArgumentException e) {
+            violations.add("address", "must be a host name or an IP address, without a port or brackets");
+        }
     }
 }

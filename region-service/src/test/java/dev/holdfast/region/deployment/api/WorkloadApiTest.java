@@ -108,6 +108,18 @@ class WorkloadApiTest extends ApiTest {
     }
 
     @Test
+    void hostAddressMustBeNameOrIpAddress() {
+        String host = HOST.replace("{", "{\"address\": \"ADDRESS\", ");
+        for (String address : List.of("a\\u0000b", "a b", "box:80", "[fd00::7]")) {
+            expectProblem(
+                    put("/api/v1/hosts/box", host.replace("ADDRESS", address)), 422, "validation-failed", "address");
+        }
+        for (String address : List.of("box.example.com", "10.0.0.7", "fd00::7")) {
+            expectSuccess(put("/api/v1/hosts/box", host.replace("ADDRESS", address)));
+        }
+    }
+
+    @Test
     void masksTheEnvironmentAndKeepsMaskedValues() {
         String path = "/api/v1/applications/shop";
         String declaration = """
