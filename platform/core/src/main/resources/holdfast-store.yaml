@@ -32,6 +32,11 @@ spring:
         # Seconds for which the driver caches the role of a host.
         hostRecheckSeconds: "1"
         ApplicationName: ${spring.application.name}
+  flyway:
+    postgresql:
+      # With a transactional lock, Flyway 12.4 commits a migration and its history row on separate connections. A
+      # failure between the two commits leaves a schema that can never be migrated.
+      transactional-lock: false
   jpa:
     open-in-view: false
     hibernate:

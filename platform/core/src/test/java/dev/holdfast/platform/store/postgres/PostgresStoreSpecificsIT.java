@@ -61,6 +61,23 @@ class PostgresStoreSpecificsIT {
     }
 
     @Test
+    void migrationAndItsHistoryRowCommitTogether() throws Exception {
+        PostgresForTests.Database database = PostgresForTests.freshDatabase();
+
+        PostgresStoreFixture.open(database).close();
+
+        try (var connection = database.connect();
+                var statement = connection.createStatement();
+                var row = statement.executeQuery("""
+                        SELECT history.xmin, created.xmin FROM flyway_schema_history history, pg_type created
+                        WHERE history.version = '1' AND created.typname = 'revision_counter'
+                        """)) {
+            assertThat(row.next()).isTrue();
+            assertThat(row.getString(1)).as("transaction ID").isEqualTo(row.getString(2));
+        }
+    }
+
+    @Test
     void unmigratedStoreIsUnavailableAndErrorNamesRemedy() {
         PostgresForTests.Database database = PostgresForTests.freshDatabase();
         try (PostgresStoreFixture opened = PostgresStoreFixture.open(database, "spring.flyway.enabled=false")) {
