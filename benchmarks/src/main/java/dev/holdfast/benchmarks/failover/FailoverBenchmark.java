@@ -1,7 +1,9 @@
 package dev.holdfast.benchmarks.failover;
 
+import dev.holdfast.benchmarks.BaselineOptions;
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.Build;
 import dev.holdfast.benchmarks.ExternalPrograms;
 import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.endtoend.DatabaseControl.Durability;
@@ -73,6 +75,21 @@ final class FailoverBenchmark extends Benchmark {
                     + " Requires Debian packages and lists any that are missing.")
     private boolean patroni;
 
+    @Option(
+            names = "--baseline",
+            description = "Instead, compare the first crash and the first switchover of a new quickstart with "
+                    + Build.BASELINE + ".")
+    private boolean baseline;
+
+    @Option(
+            names = "--regions",
+            paramLabel = "N",
+            description = "With --baseline, the topology of both quickstarts (default: that of each commit).")
+    private Optional<Integer> regions = Optional.empty();
+
+    @Mixin
+    private BaselineOptions baselineOptions = new BaselineOptions();
+
     @Mixin
     private RunOptions runOptions = new RunOptions(10);
 
@@ -84,12 +101,26 @@ final class FailoverBenchmark extends Benchmark {
 
     @Override
     protected Optional<String> missingPrerequisite() {
+        if (baseline) {
+            return patroni
+                            || durability != Durability.QUORUM
+                            || comparedFaults().isEmpty()
+                    ? Optional.of(
+                            "--baseline supports only the faults crash and switchover, in quorum durability and without --patroni")
+                    : Optional.empty();
+        }
         return NetworkNamespace.unavailableReason()
                 .or(() -> patroni ? PatroniCluster.missingPrerequisite() : Optional.empty());
     }
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
+        if (baseline) {
+            List<String> options =
+                    regions.map(count -> List.of("--regions", count.toString())).orElse(List.of());
+            return new FirstFailoverComparison(baselineOptions.build(), comparedFaults(), options, runOptions.runs())
+                    .measure(data);
+        }
         List<FailoverRun> completed = new ArrayList<>();
         int failed = 0;
         try (ClusterUnderTest holdfast = HoldfastCluster.start(data.resolve("holdfast"), durability);
@@ -122,6 +153,12 @@ final class FailoverBenchmark extends Benchmark {
                         : List.of(),
                 summary.resultLine(),
                 summary.hasPassed());
+    }
+
+    private List<Fault> comparedFaults() {
+        return faults.stream()
+                .filter(FirstFailoverComparison.SUPPORTED_FAULTS::contains)
+                .toList();
     }
 
     private FailoverRun run(ClusterUnderTest database, Fault fault) throws Exception {

@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.fleet;
 
+import dev.holdfast.benchmarks.Build;
 import dev.holdfast.quickstart.control.ControlApiClient;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Secrets;

@@ -1,7 +1,9 @@
 package dev.holdfast.benchmarks.fleet;
 
+import dev.holdfast.benchmarks.BaselineOptions;
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.Build;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.Median;
 import dev.holdfast.benchmarks.ResultLine;
@@ -66,13 +68,8 @@ final class FleetBenchmark extends Benchmark {
                     "Duration of each idle measurement, and of the wait for lost leases (default: ${DEFAULT-VALUE}).")
     private int seconds = 20;
 
-    @Option(
-            names = "--baseline-cache",
-            paramLabel = "FOLDER",
-            defaultValue = "${env:HOLDFAST_BASELINE_CACHE:-${sys:holdfast.home}/benchmarks/target/baseline}",
-            description = "Keeps the build of " + Build.BASELINE
-                    + " (default: HOLDFAST_BASELINE_CACHE, or benchmarks/target/baseline).")
-    private Path baselineCache = Path.of("");
+    @Mixin
+    private BaselineOptions baselineOptions = new BaselineOptions();
 
     private final MarkdownTable table = new MarkdownTable("Measurement", "Result");
     private final ResultLine resultLine = new ResultLine();
@@ -93,7 +90,7 @@ final class FleetBenchmark extends Benchmark {
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
         if (parts.contains(Part.IDLE)) {
-            double baseline = idleRate(Build.BASELINE, Build.baseline(baselineCache), data);
+            double baseline = idleRate(Build.BASELINE, baselineOptions.build(), data);
             double current = idleRate("current", Build.current(), data);
             resultLine
                     .add("idle_transactions_ratio", current / baseline)

@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.fleet;
 
+import dev.holdfast.benchmarks.Build;
 import dev.holdfast.model.postgres.ServerParameters;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.group.ChannelGroup;

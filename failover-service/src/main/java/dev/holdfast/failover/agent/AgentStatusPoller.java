@@ -36,6 +36,9 @@ public final class AgentStatusPoller implements AutoCloseable {
     /** A single failure may only mean that the connection was broken. */
     private static final int FAILURE_THRESHOLD = 2;
 
+    /** Confirms a failure sooner than the next poll would, but outlasts a burst of connection resets. */
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+
     /** Exceeds any idle period. Constant, so that the clients can be reused. */
     private static final Duration IDLE_POLL_TIMEOUT = Duration.ofSeconds(7);
 
@@ -366,9 +369,32 @@ public final class AgentStatusPoller implements AutoCloseable {
                 log.warn("Failed to poll the agent of node {} at {}: {}", node, address, error);
             }
             reachable = false;
+            if (pending.failures() < FAILURE_THRESHOLD) {
+                heldUntil = nanoClock.getAsLong() + Math.min(nanosUntilNextPoll(), RETRY_DELAY.toNanos());
+            } else if (pending.failures() == FAILURE_THRESHOLD) {
+                pollers.values().stream()
+                        .filter(other -> other.pending.failures() == 0)
+                        .forEach(NodePoller::pollOnce);
+            }
             if (outdated && pending.failures() <= FAILURE_THRESHOLD) {
                 onChange.run();
             }
+        }
+
+        /** Requests a report beside the long poll, which does not end when a standby loses its upstream. */
+        private void pollOnce() {
+            Thread.ofVirtual().name("agent-poll-" + node).start(() -> {
+                long requestedAt = nanoClock.getAsLong();
+                try {
+                    dev.holdfast.api.agent.AgentReport report = requestState(epoch.get(), Optional.empty(), interval);
+                    if (closed.getCount() > 0 && report.node().equals(node)) {
+                        recordReport(report, requestedAt);
+                        onChange.run();
+                    }
+                } catch (RestClientException e) {
+                    log.debug("Additional poll of node {} failed; only regular polls count as failures", node, e);
+                }
+            });
         }
     }
 }

@@ -158,7 +158,39 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return !isPrimaryBeingRestarted()
                 && (snapshot.verdict() == HealthStatus.UNHEALTHY
                         || (policy().onCrash() == OnCrash.FAIL_OVER && isPrimaryCrashed())
-                        || isPrimaryStuck());
+                        || isPrimaryStuck()
+                        || isPrimaryDisconnected());
+    }
+
+    /**
+     * Returns whether the primary's agent is unreachable, and a majority of the nodes are synchronous standbys that have
+     * lost their WAL stream. The primary cannot commit then, so there is nothing to gain by waiting for the observers.
+     * Does not apply during a failover or a restart, which interrupt streaming on purpose (ADR 55).
+     */
+    boolean isPrimaryDisconnected() {
+        boolean agentLost = latestReport(primary())
+                .filter(report -> report.freshness().overdue() && report.isPrimary())
+                .isPresent();
+        if (!agentLost
+                || lacksQuorumGuarantee()
+                || record().activeFailover().isPresent()
+                || record().maintenanceTasks().pendingRestart(primary()).isPresent()
+                || otherNodes().stream().anyMatch(this::isFollowingPrimary)) {
+            return false;
+        }
+        SyncQuorum guaranteed = primaryState().guaranteed();
+        long disconnected = guaranteed.standbys().stream()
+                .flatMap(node -> freshReportInEpoch(node).stream())
+                .filter(report -> !report.freshness().overdue() && report.isConsistentStandby())
+                .count();
+        // A suspicion ends only with a report from the primary, so none is raised unless a failover can follow.
+        return disconnected * 2 > snapshot.members().size()
+                && disconnected >= guaranteed.standbysToDetach()
+                && !snapshot.paused()
+                && backoffRejection()
+                        .or(this::flappingRejection)
+                        .or(this::standbysRejection)
+                        .isEmpty();
     }
 
     /** Returns whether the primary's agent reports that its start takes too long or its storage has stalled. */
@@ -256,6 +288,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     boolean isPrimaryHealthy() {
         return staleRecordRejection().isEmpty()
                 && snapshot.verdict() == HealthStatus.HEALTHY
+                && !isPrimaryDisconnected()
                 && writesStalledFor(primary()).isEmpty()
                 && freshReport(primary()).filter(AgentReport::isPrimary).isPresent();
     }
@@ -404,6 +437,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         if (primaryState().confirmed()
                 && snapshot.verdict() != HealthStatus.UNHEALTHY
                 && !isPrimaryCrashed()
+                && !isPrimaryDisconnected()
                 && !isPrimaryStuck()) {
             return rejection(
                     Rejection.Code.VERDICT_UNKNOWN,

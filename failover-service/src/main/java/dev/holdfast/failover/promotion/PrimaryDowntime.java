@@ -60,7 +60,7 @@ record PrimaryDowntime(FailoverConditions conditions) {
         }
         Optional<Instant> stopped = downSince();
         if (stopped.isPresent() || conditions.snapshot().verdict() != HealthStatus.UNHEALTHY) {
-            return stopped.orElse(now());
+            return stopped.orElse(conditions.isPrimaryDisconnected() ? reportedAt : now());
         }
         if (conditions.isBlockedByServingPrimary()) {
             return reportedAt;

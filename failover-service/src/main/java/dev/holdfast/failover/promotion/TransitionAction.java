@@ -112,6 +112,9 @@ enum TransitionAction {
         if (conditions.isPrimaryCrashed()) {
             return "PostgreSQL exited on " + conditions.primary();
         }
+        if (conditions.isPrimaryDisconnected()) {
+            return "the agent of " + conditions.primary() + " is unreachable, and no standby streams from it";
+        }
         return conditions.snapshot().verdict() != HealthStatus.UNHEALTHY && conditions.isPrimaryStuck()
                 ? "PostgreSQL exceeded its start timeout on " + conditions.primary()
                 : "the observers report " + conditions.primary() + " as "

@@ -100,6 +100,26 @@ public final class RunningQuickstart implements AutoCloseable {
         return launch(command, ports);
     }
 
+    /** Starts the script of the source tree at {@code home}, which must have been built. */
+    public static RunningQuickstart startFrom(Path home, Path dataDirectory, List<String> extraArguments)
+            throws IOException, InterruptedException {
+        Ports ports = freePorts();
+        ProcessBuilder command = command(dataDirectory, ports, extraArguments.toArray(String[]::new));
+        command.command().set(0, home.resolve("quickstart").toString());
+        return launch(command, ports);
+    }
+
+    /** Waits until the first start has finished dumping its class archives, which occupies a CPU. */
+    public void awaitClassArchives() {
+        await("the class archives are dumped")
+                .atMost(START_TIMEOUT)
+                .pollInterval(Duration.ofMillis(500))
+                .during(Duration.ofSeconds(2))
+                .until(() -> launcher.descendants()
+                        .noneMatch(process ->
+                                process.info().commandLine().orElse("").contains("-Xshare:dump")));
+    }
+
     private static RunningQuickstart launch(ProcessBuilder command, Ports ports)
             throws IOException, InterruptedException {
         Process launcher =
@@ -115,7 +135,9 @@ public final class RunningQuickstart implements AutoCloseable {
         try {
             RunningQuickstart quickstart = new RunningQuickstart(
                     launcher, ports, ready.get(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS), output);
-            if (!command.command().contains("--no-database")) {
+            // The commit that benchmarks compare with has no backups.
+            boolean currentBuild = Path.of(command.command().getFirst()).equals(home().resolve("quickstart"));
+            if (currentBuild && !command.command().contains("--no-database")) {
                 quickstart.awaitFirstBackup();
             }
             return quickstart;
@@ -252,7 +274,7 @@ public final class RunningQuickstart implements AutoCloseable {
     }
 
     /** Returns the addresses of the database, both through the gateway and direct. */
-    WriteTraffic.Target database() {
+    public WriteTraffic.Target database() {
         Map<String, WriteTraffic.Server> servers = new LinkedHashMap<>();
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
             servers.put(
@@ -274,11 +296,11 @@ public final class RunningQuickstart implements AutoCloseable {
                 secret(Secrets.POSTGRES_SUPERUSER));
     }
 
-    DatabaseControl databaseControl() {
+    public DatabaseControl databaseControl() {
         return new DatabaseControl(control());
     }
 
-    DatabaseNode databaseNode(String name) {
+    public DatabaseNode databaseNode(String name) {
         return new DatabaseNode(() -> pid(name), data().resolve(name).resolve("data"));
     }
 

@@ -1,4 +1,4 @@
-package dev.holdfast.benchmarks.fleet;
+package dev.holdfast.benchmarks;
 
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.quickstart.service.Services;
@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The packaged control services of one commit.
+ * The packaged programs of one commit.
  *
  * @param home the root of the source tree
  * @param scopes the token scopes that together allow every request
  * @param formerNames the API names that differ in this commit, by their current name
  */
-record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
+public record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
 
-    static final String BASELINE = "f399b9d7";
+    public static final String BASELINE = "f399b9d7";
 
-    /** In startup order. */
-    static final List<String> SERVICES = List.of(Services.REGION, Services.HEALTH, Services.FAILOVER);
+    /** The control services, in startup order. */
+    public static final List<String> SERVICES = List.of(Services.REGION, Services.HEALTH, Services.FAILOVER);
 
-    static Build current() {
+    public static Build current() {
         return new Build(
                 Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath(),
                 Arrays.stream(Scope.values()).map(Scope::name).toList(),
@@ -34,7 +34,7 @@ record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
     /** Builds {@link #BASELINE} in a subdirectory of {@code cache}, unless an earlier run has done so. */
     static Build baseline(Path cache) throws IOException, InterruptedException {
         Path home = Files.createDirectories(cache.resolve(BASELINE)).toAbsolutePath();
-        Path marker = home.resolve("built");
+        Path marker = home.resolve("built-with-quickstart");
         if (!Files.exists(marker)) {
             System.out.println("building " + BASELINE + " in " + home);
             String repository = current().home().toString();
@@ -48,7 +48,7 @@ record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
                     "-Dquick",
                     "-DskipTests",
                     "-pl",
-                    String.join(",", SERVICES),
+                    String.join(",", String.join(",", SERVICES), Services.GATEWAY, Services.AGENT, Services.LAUNCHER),
                     "-am",
                     "package");
             Files.createFile(marker);
@@ -65,7 +65,7 @@ record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
     }
 
     /** Returns this commit's name for a JSON field or query parameter. */
-    String name(String current) {
+    public String name(String current) {
         return formerNames.getOrDefault(current, current);
     }
 

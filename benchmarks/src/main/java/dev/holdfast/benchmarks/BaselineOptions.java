@@ -1,0 +1,22 @@
+package dev.holdfast.benchmarks;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** Command-line option for the build that a benchmark compares with. */
+public final class BaselineOptions {
+
+    @Option(
+            names = "--baseline-cache",
+            paramLabel = "FOLDER",
+            defaultValue = "${env:HOLDFAST_BASELINE_CACHE:-${sys:holdfast.home}/benchmarks/target/baseline}",
+            description = "Keeps the build of " + Build.BASELINE
+                    + " (default: HOLDFAST_BASELINE_CACHE, or benchmarks/target/baseline).")
+    private Path cache = Path.of("");
+
+    /** Returns the baseline, and builds it unless an earlier run has done so. */
+    public Build build() throws IOException, InterruptedException {
+        return Build.baseline(cache);
+    }
+}

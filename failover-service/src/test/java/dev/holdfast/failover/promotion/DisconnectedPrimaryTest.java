@@ -1,0 +1,82 @@
+package dev.holdfast.failover.promotion;
+
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.FailoverPhase;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Tests a primary that has lost its agent and its standbys while the observers still report it as HEALTHY. */
+class DisconnectedPrimaryTest {
+
+    private final FailoverScenario scenario = new FailoverScenario();
+
+    DisconnectedPrimaryTest() {
+        markOverdue(A);
+        scenario.reportDisconnected(B, 1, 100);
+        scenario.reportDisconnected(C, 1, 100);
+    }
+
+    @Test
+    void isReplacedWithoutVerdict() {
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.FENCING);
+        assertThat(scenario.record.activeFailover().orElseThrow().toString()).contains("no standby streams from it");
+    }
+
+    @Test
+    void isKeptByControllerThatNeverReachedIt() {
+        scenario.reports.remove(A);
+
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    @Test
+    void isKeptWhileItsAgentResponds() {
+        scenario.reportPrimary(A, 1, 100, FailoverScenario.ANY_1);
+
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    @Test
+    void isKeptWhileOneStandbyStreams() {
+        scenario.reportFollowing(C, A, 1, 100);
+
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    @Test
+    void isKeptIfOnlyMinorityReportsTheLoss() {
+        markOverdue(C);
+
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    @Test
+    void isKeptIfItsAgentIsSlowWhileStartingIt() {
+        scenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.STARTING, false, 1, 100);
+        markOverdue(A);
+
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    @Test
+    void isNotSuspectedWhileFailoverIsPaused() {
+        scenario.paused = true;
+
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    private FailoverPhase decidePhase() {
+        return scenario.decide().record().phase();
+    }
+
+    private void markOverdue(NodeId node) {
+        scenario.reports.computeIfPresent(
+                node, (_, report) -> report.with(new AgentReport.Freshness(Duration.ofMillis(200), true)));
+    }
+}
