@@ -24,7 +24,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import org.apache.commons.dbcp2.BasicDataSource;
+import org.apache.commons.dbcp2.PoolableConnection;
+import org.apache.commons.dbcp2.PoolableConnectionFactory;
+import org.apache.commons.dbcp2.PoolingDataSource;
+import org.apache.commons.pool2.impl.GenericObjectPool;
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 
 /** An SQL client for the node's own server or its upstream. Every call has a timeout. */
 public final class PostgresClient implements AutoCloseable {
@@ -91,7 +95,7 @@ public final class PostgresClient implements AutoCloseable {
     private final String username;
     private final String password;
     private final ReplicationTls tls;
-    private final Optional<BasicDataSource> pool;
+    private final Optional<PoolingDataSource<?>> pool;
 
     /** Creates a client that opens a new connection for each query. */
     PostgresClient(Endpoint address, String username, String password, ReplicationTls tls) {
@@ -99,7 +103,11 @@ public final class PostgresClient implements AutoCloseable {
     }
 
     private PostgresClient(
-            Endpoint address, String username, String password, ReplicationTls tls, Optional<BasicDataSource> pool) {
+            Endpoint address,
+            String username,
+            String password,
+            ReplicationTls tls,
+            Optional<PoolingDataSource<?>> pool) {
         this.address = address;
         this.username = username;
         this.password = password;
@@ -109,19 +117,17 @@ public final class PostgresClient implements AutoCloseable {
 
     /** Returns a client that pools a few connections, because each new one costs a process and a handshake. */
     public PostgresClient withConnectionPool() {
-        BasicDataSource dataSource = new BasicDataSource();
-        dataSource.setUrl(jdbcUrl(DATABASE));
-        // Without these, DBCP prints two lines to standard output for each failed connection attempt.
-        dataSource.setUsername(username);
-        dataSource.setPassword(password);
-        connectionProperties(CONNECT_TIMEOUT)
-                .forEach((name, value) -> dataSource.addConnectionProperty("" + name, "" + value));
-        dataSource.setConnectionInitSqls(List.of(DISABLE_TRANSACTION_TIMEOUT));
-        dataSource.setMaxTotal(-1);
-        dataSource.setMaxIdle(MAX_IDLE_CONNECTIONS);
-        dataSource.setTestOnBorrow(true);
-        dataSource.setValidationQueryTimeout(VALIDATION_TIMEOUT);
-        return new PostgresClient(address, username, password, tls, Optional.of(dataSource));
+        // Not a BasicDataSource: it opens and discards a test connection first, which would delay a failover.
+        PoolableConnectionFactory factory = new PoolableConnectionFactory(() -> connect(CONNECT_TIMEOUT), null);
+        factory.setValidationQueryTimeout(VALIDATION_TIMEOUT);
+        GenericObjectPoolConfig<PoolableConnection> config = new GenericObjectPoolConfig<>();
+        config.setJmxEnabled(false);
+        config.setMaxTotal(-1);
+        config.setMaxIdle(MAX_IDLE_CONNECTIONS);
+        config.setTestOnBorrow(true);
+        GenericObjectPool<PoolableConnection> connections = new GenericObjectPool<>(factory, config);
+        factory.setPool(connections);
+        return new PostgresClient(address, username, password, tls, Optional.of(new PoolingDataSource<>(connections)));
     }
 
     /** Closes the pooled connections, if any. */
