@@ -16,8 +16,9 @@ spring:
               type: fixed
               max-connections: 500
               acquire-timeout: 5000
-              # Services close idle connections after about 60 s. Evict them earlier, so that a request never races a close.
-              max-idle-time: 20s
+              # A write on an idle connection to a partitioned replica waits for the request timeout and cannot be
+              # retried. On a new connection, it moves to the next replica after the connect timeout.
+              max-idle-time: 1s
 server:
   port: ${holdfast.gateway.control-port}
   # On Kubernetes, Spring Boot would otherwise trust X-Forwarded-* headers from any client.
