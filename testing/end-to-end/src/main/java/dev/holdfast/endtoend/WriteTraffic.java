@@ -37,7 +37,7 @@ public final class WriteTraffic implements AutoCloseable {
     /** The SQLSTATE that PostgreSQL also returns for an unknown user. */
     private static final String INVALID_PASSWORD = "28P01";
 
-    private static final int MAX_LOGIN_RETRIES = 50;
+    private static final int MAX_LOGIN_RETRIES = 500;
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
@@ -149,16 +149,22 @@ public final class WriteTraffic implements AutoCloseable {
             threads.add(Thread.ofVirtual().start(() -> writeThroughGateway(name)));
         }
         for (Map.Entry<String, Server> server : target.servers().entrySet()) {
-            Connection connection = connectWhenUserExists(server.getValue());
+            Connection connection = connect(server.getValue());
             threads.add(Thread.ofVirtual().start(() -> writeDirectly("direct-" + server.getKey(), connection)));
         }
     }
 
+    private Connection connect(Server server) throws SQLException, IOException, InterruptedException {
+        return server.network().isPresent()
+                ? server.network().get().callInside(() -> connectWhenUserExists(server.address()))
+                : connectWhenUserExists(server.address());
+    }
+
     /** Retries the login, because the new user takes a moment to replicate to the standbys. */
-    private Connection connectWhenUserExists(Server server) throws SQLException, IOException, InterruptedException {
+    private Connection connectWhenUserExists(InetSocketAddress address) throws SQLException {
         for (int retriesLeft = MAX_LOGIN_RETRIES; true; retriesLeft--) {
             try {
-                return connect(server);
+                return connect(address, USER);
             } catch (SQLException e) {
                 if (retriesLeft == 0 || !INVALID_PASSWORD.equals(e.getSQLState())) {
                     throw e;
@@ -166,12 +172,6 @@ public final class WriteTraffic implements AutoCloseable {
                 pause(RETRY_DELAY);
             }
         }
-    }
-
-    private Connection connect(Server server) throws SQLException, IOException, InterruptedException {
-        return server.network().isPresent()
-                ? server.network().get().callInside(() -> connect(server.address(), USER))
-                : connect(server.address(), USER);
     }
 
     private Connection connect(InetSocketAddress address, String user) throws SQLException {
