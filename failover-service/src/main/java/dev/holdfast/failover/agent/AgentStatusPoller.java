@@ -370,7 +370,7 @@ public final class AgentStatusPoller implements AutoCloseable {
             }
             reachable = false;
             if (pending.failures() < FAILURE_THRESHOLD) {
-                heldUntil = nanoClock.getAsLong() + Math.min(nanosUntilNextPoll(), RETRY_DELAY.toNanos());
+                heldUntil = nanoClock.getAsLong() + Math.min(interval.toNanos(), RETRY_DELAY.toNanos());
             } else if (pending.failures() == FAILURE_THRESHOLD) {
                 pollers.values().stream()
                         .filter(other -> other.pending.failures() == 0)

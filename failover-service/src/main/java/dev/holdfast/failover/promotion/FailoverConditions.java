@@ -33,6 +33,9 @@ import java.util.stream.Collectors;
 /** Predicates and queries on a snapshot, shared by transition guards, transition actions and command planning. */
 record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) {
 
+    /** An agent that was lost earlier says nothing about its server now. Exceeds the 5 s poll of an idle cluster. */
+    private static final Duration RECENT_AGENT_LOSS = Duration.ofSeconds(10);
+
     PrimaryRecord record() {
         return snapshot.record();
     }
@@ -163,13 +166,14 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /**
-     * Returns whether the primary's agent is unreachable, and a majority of the nodes are synchronous standbys that have
+     * Returns whether the primary's agent was just lost, and a majority of the nodes are synchronous standbys that have
      * lost their WAL stream. The primary cannot commit then, so there is nothing to gain by waiting for the observers.
      * Does not apply during a failover or a restart, which interrupt streaming on purpose (ADR 55).
      */
     boolean isPrimaryDisconnected() {
         boolean agentLost = latestReport(primary())
                 .filter(report -> report.freshness().overdue() && report.isPrimary())
+                .filter(report -> report.age().compareTo(RECENT_AGENT_LOSS) <= 0)
                 .isPresent();
         if (!agentLost
                 || lacksQuorumGuarantee()

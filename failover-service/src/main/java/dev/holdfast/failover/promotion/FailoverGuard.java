@@ -24,7 +24,7 @@ enum FailoverGuard {
                     + "timeout or has stalled storage, and no requested restart is in progress",
             FailoverConditions::isPrimarySuspect),
     PRIMARY_LOST(
-            "the primary is UNHEALTHY or disconnected, has crashed with onCrash FAIL_OVER, has exceeded its start "
+            "the primary is UNHEALTHY, has crashed with onCrash FAIL_OVER, has exceeded its start "
                     + "timeout or has stalled storage, and its agent does not report it as serving",
             FailoverConditions::isPrimaryLost),
     HEALTHY_AND_NO_ACTIVE_FAILOVER(

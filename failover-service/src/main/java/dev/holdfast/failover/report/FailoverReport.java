@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * @param formerPrimary the previous primary; for a spare activation, the replaced node, or empty if there is no specific one
  * @param primary the new primary or the spare; empty while there is none, or if the failover was aborted
  * @param attempts the number of candidate selections; more than one if a promotion failed
- * @param suspectedAt when a quorum of observers or the primary's agent detected the failure; empty for an operator
+ * @param suspectedAt when the observers or the agents detected the failure; empty for an operator
  *     request
  * @param dataLossSummary a summary of the data loss; an estimate until the former primary returns
  * @param dataLoss the measured data loss of each former primary; empty if no loss was possible

@@ -36,6 +36,14 @@ class DisconnectedPrimaryTest {
     }
 
     @Test
+    void isKeptIfItsAgentWasLostLongBeforeItsStandbys() {
+        scenario.reports.computeIfPresent(
+                A, (_, report) -> report.with(new AgentReport.Freshness(Duration.ofMinutes(1), true)));
+
+        assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    @Test
     void isKeptWhileItsAgentResponds() {
         scenario.reportPrimary(A, 1, 100, FailoverScenario.ANY_1);
 
