@@ -191,10 +191,12 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return disconnected * 2 > snapshot.members().size()
                 && disconnected >= guaranteed.standbysToDetach()
                 && !snapshot.paused()
-                && backoffRejection()
-                        .or(this::flappingRejection)
-                        .or(this::standbysRejection)
-                        .isEmpty();
+                && attemptRejection().isEmpty();
+    }
+
+    /** Returns why no automatic failover can be attempted, however certain the primary's failure is. */
+    private Optional<Rejection> attemptRejection() {
+        return backoffRejection().or(this::flappingRejection).or(this::standbysRejection);
     }
 
     /** Returns whether the primary's agent reports that its start takes too long or its storage has stalled. */
@@ -460,8 +462,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                             + ", but its agent reports that it is serving as the primary"
                             + (lacksQuorumGuarantee() ? "" : " with enough standbys connected"));
         }
-        Optional<Rejection> rejected =
-                backoffRejection().or(this::flappingRejection).or(this::standbysRejection);
+        Optional<Rejection> rejected = attemptRejection();
         // Do not stop a starting server for a candidate that could not be promoted afterward.
         return rejected.isPresent() || !isPrimaryStuck()
                 ? rejected
