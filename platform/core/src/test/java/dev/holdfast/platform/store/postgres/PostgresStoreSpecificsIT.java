@@ -41,6 +41,8 @@ class PostgresStoreSpecificsIT {
     void concurrentlyStartingServicesMigrateOnce() throws Exception {
         PostgresForTests.Database database = PostgresForTests.freshDatabase();
         Flyway migration = Flyway.configure()
+                // As in holdfast-store.yaml.
+                .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
                 .dataSource(database.url(), database.username(), database.password())
                 .load();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
