@@ -1,9 +1,11 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.gateway.accesslog.AccessLogConfiguration;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.client.ClientAddress;
+import dev.holdfast.gateway.compression.CompressionConfiguration;
 import dev.holdfast.gateway.forwarding.AdmissionFilter;
 import dev.holdfast.gateway.forwarding.AttemptRecorder;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
@@ -26,7 +28,6 @@ import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
-import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import dev.holdfast.gateway.stage.ForwardingStage;
 import dev.holdfast.gateway.tls.HttpsRedirect;
 import dev.holdfast.gateway.tls.TlsSettings;
@@ -47,6 +48,7 @@ import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
+import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
@@ -73,7 +75,7 @@ import reactor.netty.http.server.HttpServer;
     WebFluxAutoConfiguration.class,
     GatewayAutoConfiguration.class
 })
-@Import(StageConfiguration.class)
+@Import({StageConfiguration.class, AccessLogConfiguration.class, CompressionConfiguration.class})
 public class DataPlane {
 
     private static final String HEADERS_FILTER_BEAN = "requestHeaders";
@@ -199,9 +201,12 @@ public class DataPlane {
             PathSettings paths,
             TlsSettings tls,
             ServerProperties server,
-            ConnectionDrain drain) {
+            List<NettyServerCustomizer> customizers) {
         int port = Objects.requireNonNull(tls.redirectPort(), "holdfast.gateway.tls.redirect-port must be set");
-        HttpServer plain = drain.apply(HttpServer.create().port(port));
+        HttpServer plain = HttpServer.create().port(port);
+        for (NettyServerCustomizer customizer : customizers) {
+            plain = customizer.apply(plain);
+        }
         InetAddress address = server.getAddress();
         return new HttpsRedirect(
                 withLimits(address == null ? plain : plain.host(address.getHostAddress()), settings.limits(), paths));

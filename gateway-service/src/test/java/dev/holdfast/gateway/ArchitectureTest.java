@@ -65,9 +65,11 @@ class ArchitectureTest {
     static final ArchRule dataPlaneDoesNotDependOnControlPlane = noClasses()
             .that()
             .resideInAnyPackage(
+                    "dev.holdfast.gateway.accesslog",
                     "dev.holdfast.gateway.activity",
                     "dev.holdfast.gateway.balancing",
                     "dev.holdfast.gateway.client",
+                    "dev.holdfast.gateway.compression",
                     "dev.holdfast.gateway.distance",
                     "dev.holdfast.gateway.ejection",
                     "dev.holdfast.gateway.feed",

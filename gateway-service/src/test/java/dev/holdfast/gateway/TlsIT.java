@@ -57,6 +57,8 @@ class TlsIT {
                 bundle("second", "password=" + TestKeys.PASSWORD),
                 "--spring.ssl.bundle.jks.first.reload-on-update=true",
                 "--spring.ssl.bundle.watch.file.quiet-period=10ms",
+                "--holdfast.gateway.access-log.enabled=true",
+                "--holdfast.gateway.access-log.file=" + keys.resolve("access.log"),
                 "--holdfast.gateway.tls.bundle=first",
                 "--holdfast.gateway.tls.server-name-bundles[0].server-name=second.example",
                 "--holdfast.gateway.tls.server-name-bundles[0].bundle=second",
@@ -189,6 +191,7 @@ class TlsIT {
                     .startsWith("HTTP/1.1 308 ")
                     .containsIgnoringCase("location: https://shop.example/a?b=c\r\n");
         }
+        await().untilAsserted(() -> assertThat(keys.resolve("access.log")).content().contains("\"status\":308"));
         assertThat(node.requests()).isEmpty();
     }
 }

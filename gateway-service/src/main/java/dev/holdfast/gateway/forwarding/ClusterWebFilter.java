@@ -4,6 +4,7 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.gateway.accesslog.AccessLogEntry;
 import dev.holdfast.gateway.http.PathNormalizer;
 import dev.holdfast.gateway.http.RequestTarget;
 import dev.holdfast.gateway.http.SingleWriteResponse;
@@ -88,6 +89,7 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
         if (match == null) {
             return chain.filter(exchange);
         }
+        AccessLogEntry.recordRoute(exchange, match);
         if (hasAmbiguousRoute(request, routes, host, match)) {
             return Mono.error(
                     new ProblemException(

@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.gateway.accesslog.AccessLogEntry;
 import dev.holdfast.gateway.balancing.AttemptedNodes;
 import dev.holdfast.gateway.balancing.NodeRequest;
 import dev.holdfast.gateway.client.ClientAddress;
@@ -319,6 +320,10 @@ public final class ForwardedRequest {
             currentAttempt = attempt;
         }
         attemptedNodes = attemptedNodes.with(attempt.target());
+        AccessLogEntry entry = AccessLogEntry.of(exchange);
+        if (entry != null) {
+            entry.recordAttempt(attempt.target().id(), attemptedNodes.targets().size());
+        }
     }
 
     /** Selects the attempt whose response the client receives. */
@@ -327,6 +332,10 @@ public final class ForwardedRequest {
         long waitStart = waitStart();
         latencyNanos = nanoClock.getAsLong() - waitStart;
         responded = true;
+        AccessLogEntry entry = AccessLogEntry.of(exchange);
+        if (entry != null) {
+            entry.recordNodeResponse(attempt.target().id(), nanoClock.getAsLong() - attempt.startedAt());
+        }
     }
 
     /** Returns how long the client waited for the selected response, excluding the time to upload its body. */

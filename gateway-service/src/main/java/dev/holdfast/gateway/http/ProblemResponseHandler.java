@@ -71,7 +71,8 @@ public final class ProblemResponseHandler implements WebExceptionHandler, Ordere
         }));
     }
 
-    private static ProblemException toProblem(Throwable error) {
+    /** Returns the problem with which the gateway reports an error. */
+    public static ProblemException toProblem(Throwable error) {
         return switch (error) {
             case ProblemException problem -> problem;
             case PrematureCloseException closed ->

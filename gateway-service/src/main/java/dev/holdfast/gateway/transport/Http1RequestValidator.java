@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.transport;
 
+import dev.holdfast.gateway.accesslog.MalformedRequestEvent;
 import dev.holdfast.gateway.http.PathNormalizer;
 import dev.holdfast.gateway.http.RequestRules;
 import dev.holdfast.gateway.http.RequestTarget;
@@ -103,6 +104,9 @@ final class Http1RequestValidator extends ChannelInboundHandlerAdapter {
         response.headers()
                 .set(HttpHeaderNames.CONTENT_LENGTH, 0)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        if (part instanceof HttpRequest request) {
+            context.pipeline().fireUserEventTriggered(new MalformedRequestEvent(request, response.status()));
+        }
         // If another response has started, this write fails, and the connection is closed in that case too.
         var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }

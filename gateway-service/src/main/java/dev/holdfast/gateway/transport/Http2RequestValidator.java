@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.transport;
 
+import dev.holdfast.gateway.accesslog.MalformedRequestEvent;
 import dev.holdfast.gateway.http.PathNormalizer;
 import dev.holdfast.gateway.http.RequestRules;
 import dev.holdfast.gateway.http.RequestTarget;
@@ -41,6 +42,7 @@ final class Http2RequestValidator extends ChannelInboundHandlerAdapter {
         if (message instanceof Http2HeadersFrame head
                 && registerStream(head.stream().id())
                 && !validateAndNormalize(head.headers())) {
+            context.pipeline().fireUserEventTriggered(new MalformedRequestEvent(head.headers()));
             var _ = context.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.PROTOCOL_ERROR).stream(head.stream()));
             return;
         }
