@@ -157,6 +157,10 @@ gateway:
   postgresService: {type: ClusterIP, extraPorts: [], annotations: {}}
   # How long a terminating gateway keeps serving while load balancers remove it and HTTP clients reconnect.
   shutdownDelaySeconds: 10
+  # Writes one line of JSON for each HTTP request to standard output.
+  accessLog: {enabled: false}
+  # Compresses text responses for clients that accept gzip. Tune it with `server.compression` in `config`.
+  compression: {enabled: false}
   # Needs the metrics API. Replaces `replicas`.
   autoscaling:
     enabled: false

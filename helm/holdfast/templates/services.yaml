@@ -4,6 +4,11 @@
 {{- $values := .root.Values }}
 {{- $fullname := include "holdfast.fullname" .root }}
 {{- $namespace := .root.Release.Namespace }}
+{{- if and (eq .component "gateway") .values.compression.enabled }}
+server:
+  compression:
+    enabled: true
+{{- end }}
 holdfast:
   {{- with $values.auth.oidc }}
   access:
@@ -43,6 +48,8 @@ holdfast:
   {{- if eq .component "gateway" }}
   gateway:
     shutdown-delay: {{ int .values.shutdownDelaySeconds }}s
+    access-log:
+      enabled: {{ .values.accessLog.enabled }}
   {{- end }}
   {{- if and (eq .component "failover") $values.kubernetes.publication }}
   failover:
