@@ -8117,6 +8117,50 @@ components:
       required:
       - "image"
       - "port"
+    CorsPolicy:
+      type: "object"
+      properties:
+        allowedOrigins:
+          type: "array"
+          items:
+            type: "string"
+            pattern: "\\*|[a-z][a-z0-9+.-]{0,31}://((\\*\\.)?[a-z0-9._-]{1,253}|\\[[0-9a-f:]{2,39}\\])(:[0-9]{1,5})?"
+          maxItems: 64
+          minItems: 1
+          description: "Origins such as `https://shop.example` or `https://*.shop.example`, or `*` for any."
+        allowedMethods:
+          type: "array"
+          items:
+            type: "string"
+            pattern: "\\*|[A-Z-]{1,32}"
+          maxItems: 64
+          minItems: 1
+          description: "Methods, or `*` for any. Defaults to GET, HEAD and POST."
+        allowedHeaders:
+          type: "array"
+          items:
+            type: "string"
+            pattern: "\\*|[A-Za-z0-9._-]{1,128}"
+          maxItems: 64
+          minItems: 0
+          description: "Request headers that scripts may set. Defaults to `*`."
+        exposedHeaders:
+          type: "array"
+          items:
+            type: "string"
+            pattern: "\\*|[A-Za-z0-9._-]{1,128}"
+          maxItems: 64
+          minItems: 0
+          description: "Additional response headers that scripts may read. Defaults to none."
+        allowCredentials:
+          type: "boolean"
+          description: "Whether requests may carry cookies. Defaults to false."
+        maxAge:
+          type: "string"
+          example: "500ms"
+          description: "How long browsers may cache a preflight response. Defaults to 30m."
+      required:
+      - "allowedOrigins"
     DataLossExposure:
       type: "object"
       properties:
@@ -9548,6 +9592,25 @@ components:
         message:
           type: "string"
           description: "Rule that the value violates."
+    FixedResponse:
+      type: "object"
+      properties:
+        status:
+          type: "integer"
+          format: "int32"
+          maximum: 599
+          minimum: 200
+          description: "HTTP status. Defaults to 503."
+        contentType:
+          type: "string"
+          maxLength: 255
+          minLength: 0
+          description: "Media type of the body. Defaults to `text/html;charset=UTF-8`."
+        body:
+          type: "string"
+          maxLength: 65536
+          minLength: 0
+          description: "Text that is sent in UTF-8. Defaults to none."
     FlapDamping:
       type: "object"
       properties:
@@ -12592,6 +12655,9 @@ components:
     Route:
       type: "object"
       properties:
+        id:
+          type: "string"
+          description: "Name of the route in the access log. Defaults to the host followed by the path prefix."
         host:
           type: "string"
           maxLength: 253
@@ -12604,6 +12670,48 @@ components:
           minLength: 0
           pattern: "/(?!.*//|/)[A-Za-z0-9._~!$&'()+,;=:@%/-]*"
           description: "Prefix of whole path segments. The longest match wins. Defaults to `/`."
+        predicates:
+          type: "array"
+          items:
+            oneOf:
+            - type: "string"
+            - type: "object"
+              properties:
+                name:
+                  type: "string"
+                  description: "Name of the Spring Cloud Gateway factory."
+                args:
+                  type: "object"
+                  additionalProperties: true
+                  description: "Arguments by name."
+              required:
+              - "name"
+          maxItems: 16
+          minItems: 0
+          description: "Spring Cloud Gateway predicates that must all match, such as `Method=GET`. Defaults to none."
+        order:
+          type: "integer"
+          format: "int32"
+          description: "Rank among the routes with the same host and path prefix, lowest first. Defaults to 0."
+        filters:
+          type: "array"
+          items:
+            oneOf:
+            - type: "string"
+            - type: "object"
+              properties:
+                name:
+                  type: "string"
+                  description: "Name of the Spring Cloud Gateway factory."
+                args:
+                  type: "object"
+                  additionalProperties: true
+                  description: "Arguments by name."
+              required:
+              - "name"
+          maxItems: 32
+          minItems: 0
+          description: "Spring Cloud Gateway filters, such as `StripPrefix=1`. Defaults to none."
         nodes:
           type: "object"
           additionalProperties:
@@ -12619,6 +12727,43 @@ components:
         rateLimit:
           $ref: "#/components/schemas/RateLimit"
           description: "Rate limit per client. Defaults to none."
+        retries:
+          $ref: "#/components/schemas/RouteRetries"
+          description: "Overrides of the cluster's retry policy and timeouts. Defaults to none."
+        streamIdleTimeout:
+          type: "string"
+          example: "500ms"
+          description: "How long a node may send no data during a response. Defaults to the cluster's limit."
+        cors:
+          $ref: "#/components/schemas/CorsPolicy"
+          description: "CORS policy that the gateway applies. By default, the nodes handle cross-origin requests."
+        allowHttp:
+          type: "boolean"
+          description: "Whether the route is also served on the port that redirects to HTTPS. Defaults to false."
+        response:
+          $ref: "#/components/schemas/FixedResponse"
+          description: "Response that is sent instead of forwarding the request. Defaults to none."
+        fallback:
+          $ref: "#/components/schemas/FixedResponse"
+          description: "Response that is sent if no node responds. Defaults to a problem document."
+    RouteRetries:
+      type: "object"
+      properties:
+        maxAttempts:
+          type: "integer"
+          format: "int32"
+          description: "Total number of attempts. Defaults to the cluster's value."
+        perTryTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time after which an idempotent request is sent to another node. Defaults to the cluster's value."
+        hedge:
+          type: "boolean"
+          description: "Whether safe requests to an unresponsive node are hedged. Defaults to the cluster's value."
+        requestTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time until response headers, across all attempts. Defaults to the cluster's value."
     RoutingControlRequest:
       type: "object"
       properties:

@@ -250,6 +250,14 @@ Container:
   cpu: CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none.
   memory: Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit.
 
+CorsPolicy:
+  allowedOrigins: Origins such as `https://shop.example` or `https://*.shop.example`, or `*` for any.
+  allowedMethods: Methods, or `*` for any. Defaults to GET, HEAD and POST.
+  allowedHeaders: Request headers that scripts may set. Defaults to `*`.
+  exposedHeaders: Additional response headers that scripts may read. Defaults to none.
+  allowCredentials: Whether requests may carry cookies. Defaults to false.
+  maxAge: How long browsers may cache a preflight response. Defaults to 30m.
+
 DataLossExposure:
   leaseRemaining: Remaining lease time. Absent if the node needs no lease.
   lastKnownLsn: Last end of the cluster's WAL known to this node.
@@ -648,6 +656,11 @@ FencingToken:
 FieldError:
   field: Field path such as `nodes[2].address`, or the name of a parameter or header.
   message: Rule that the value violates.
+
+FixedResponse:
+  status: HTTP status. Defaults to 503.
+  contentType: Media type of the body. Defaults to `text/html;charset=UTF-8`.
+  body: Text that is sent in UTF-8. Defaults to none.
 
 FlapDamping:
   limit: Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`.
@@ -1393,6 +1406,22 @@ Route:
   nodes: Labels that a node must have to receive these requests. Defaults to none.
   priority: Load shedding priority. `LOW` is rejected first. Defaults to `NORMAL`.
   rateLimit: Rate limit per client. Defaults to none.
+  id: Name of the route in the access log. Defaults to the host followed by the path prefix.
+  predicates: Spring Cloud Gateway predicates that must all match, such as `Method=GET`. Defaults to none.
+  order: Rank among the routes with the same host and path prefix, lowest first. Defaults to 0.
+  filters: Spring Cloud Gateway filters, such as `StripPrefix=1`. Defaults to none.
+  retries: Overrides of the cluster's retry policy and timeouts. Defaults to none.
+  streamIdleTimeout: How long a node may send no data during a response. Defaults to the cluster's limit.
+  cors: CORS policy that the gateway applies. By default, the nodes handle cross-origin requests.
+  allowHttp: Whether the route is also served on the port that redirects to HTTPS. Defaults to false.
+  response: Response that is sent instead of forwarding the request. Defaults to none.
+  fallback: Response that is sent if no node responds. Defaults to a problem document.
+
+RouteRetries:
+  maxAttempts: Total number of attempts. Defaults to the cluster's value.
+  perTryTimeout: Time after which an idempotent request is sent to another node. Defaults to the cluster's value.
+  hedge: Whether safe requests to an unresponsive node are hedged. Defaults to the cluster's value.
+  requestTimeout: Time until response headers, across all attempts. Defaults to the cluster's value.
 
 RoutingControlRequest:
   state: New state. `OFF` stops new requests.

@@ -25,17 +25,18 @@ import dev.holdfast.gateway.http.PathSettings;
 import dev.holdfast.gateway.http.ProblemResponseHandler;
 import dev.holdfast.gateway.ratelimit.ClientRateLimiter;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.rules.RouteSelector;
 import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.stage.ForwardingStage;
 import dev.holdfast.gateway.tls.HttpsRedirect;
+import dev.holdfast.gateway.tls.PlainHttpServer;
 import dev.holdfast.gateway.tls.TlsSettings;
 import dev.holdfast.gateway.transport.ClientPipelineConfigurer;
 import dev.holdfast.gateway.warmup.WarmUp;
 import dev.holdfast.gateway.warmup.WarmUpSettings;
 import io.micrometer.observation.ObservationRegistry;
-import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +52,6 @@ import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
-import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
 import org.springframework.cloud.gateway.config.GatewayAutoConfiguration;
@@ -61,6 +61,8 @@ import org.springframework.cloud.gateway.handler.FilteringWebHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.client.ReactorResourceFactory;
+import org.springframework.http.server.reactive.HttpHandler;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.server.HttpServer;
 
@@ -75,7 +77,7 @@ import reactor.netty.http.server.HttpServer;
     WebFluxAutoConfiguration.class,
     GatewayAutoConfiguration.class
 })
-@Import({StageConfiguration.class, AccessLogConfiguration.class, CompressionConfiguration.class})
+@Import({RouteRulesConfiguration.class, StageConfiguration.class, AccessLogConfiguration.class, CompressionConfiguration.class})
 public class DataPlane {
 
     private static final String HEADERS_FILTER_BEAN = "requestHeaders";
@@ -83,12 +85,12 @@ public class DataPlane {
     @Bean
     ClusterWebFilter clusterWebFilter(
             FilteringWebHandler filters,
-            RoutingTableHolder table,
+            RouteSelector routes,
             ClusterForwardingRegistry registry,
             GatewaySettings settings,
             NanoClock nanoClock,
             List<ForwardingStage> stages) {
-        return new ClusterWebFilter(filters, table, registry, settings.limits(), nanoClock, stages);
+        return new ClusterWebFilter(filters, routes, registry, settings.limits(), nanoClock, stages);
     }
 
     @Bean
@@ -101,9 +103,9 @@ public class DataPlane {
         return new AdmissionFilter(nanoClock);
     }
 
-    /** Runs before all other stages, so that rate limits also apply to cached responses. */
+    /** Runs before the cache, so that rate limits also apply to cached responses. */
     @Bean
-    @Order(0)
+    @Order(-1)
     RateLimitStage rateLimitStage(GatewayMeters meters, NanoClock nanoClock) {
         return new RateLimitStage(new ClientRateLimiter(nanoClock), meters);
     }
@@ -196,20 +198,27 @@ public class DataPlane {
 
     @Bean
     @ConditionalOnProperty("holdfast.gateway.tls.redirect-port")
-    HttpsRedirect httpsRedirect(
-            GatewaySettings settings,
-            PathSettings paths,
+    HttpsRedirect httpsRedirect(RouteSelector routes) {
+        return new HttpsRedirect(routes);
+    }
+
+    /** Has the settings of the data port, except for TLS. */
+    @Bean
+    @ConditionalOnProperty("holdfast.gateway.tls.redirect-port")
+    PlainHttpServer plainHttpServer(
             TlsSettings tls,
-            ServerProperties server,
-            List<NettyServerCustomizer> customizers) {
-        int port = Objects.requireNonNull(tls.redirectPort(), "holdfast.gateway.tls.redirect-port must be set");
-        HttpServer plain = HttpServer.create().port(port);
-        for (NettyServerCustomizer customizer : customizers) {
-            plain = customizer.apply(plain);
-        }
-        InetAddress address = server.getAddress();
-        return new HttpsRedirect(
-                withLimits(address == null ? plain : plain.host(address.getHostAddress()), settings.limits(), paths));
+            NettyReactiveWebServerFactory dataPort,
+            ReactorResourceFactory threads,
+            HttpHandler handler) {
+        NettyReactiveWebServerFactory factory =
+                new NettyReactiveWebServerFactory(Objects.requireNonNull(tls.redirectPort()));
+        factory.setAddress(dataPort.getAddress());
+        factory.setHttp2(dataPort.getHttp2());
+        factory.setCompression(dataPort.getCompression());
+        factory.setShutdown(dataPort.getShutdown());
+        factory.setServerCustomizers(dataPort.getServerCustomizers());
+        factory.setResourceFactory(threads);
+        return new PlainHttpServer(factory.getWebServer(handler));
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.control.ControlPlane;
+import dev.holdfast.gateway.settings.SpringCloudGatewayProperties;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class GatewayServiceApplication {
                 .apply(new SpringApplicationBuilder(GatewayConfiguration.class))
                 .web(WebApplicationType.NONE)
                 .initializers(context -> rejectServerPortProperty(context.getEnvironment()))
+                .initializers(context -> SpringCloudGatewayProperties.requireSupported(context.getEnvironment()))
                 .run(args);
         try {
             ConfigurableApplicationContext dataPlane = startPlane(shared, DataPlane.class, "data-plane", args);

@@ -82,6 +82,7 @@ class ArchitectureTest {
                     "dev.holdfast.gateway.ratelimit",
                     "dev.holdfast.gateway.retry",
                     "dev.holdfast.gateway.routing",
+                    "dev.holdfast.gateway.rules",
                     "dev.holdfast.gateway.snapshot",
                     "dev.holdfast.gateway.tcp",
                     "dev.holdfast.gateway.tcp.route")

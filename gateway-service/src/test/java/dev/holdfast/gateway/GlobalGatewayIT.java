@@ -19,6 +19,7 @@ import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Limits;
 import dev.holdfast.model.traffic.RegionPolicy;
 import dev.holdfast.model.traffic.RegionPreference;
+import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.net.http.HttpRequest;
@@ -179,6 +180,23 @@ class GlobalGatewayIT {
             assertThat(received.statusCode()).isEqualTo(200);
             assertThat(received.body()).isEqualTo(expected.name() + " GET /offers?page=2");
         }
+    }
+
+    @Test
+    void runsFiltersOnlyOnTheRegionalGateway() {
+        List<Route> routes = TestSettings.withRoutes(
+                        "{pathPrefix: /a, predicates: [Query=x], filters: [StripPrefix, 'AddResponseHeader=A, b']}")
+                .routes();
+        change(CLUSTER_CHANGED.about(TestGateway.SHOP), change -> {
+            Cluster shop = change.cluster(TestGateway.SHOP).orElseThrow();
+            change.put(shop.withSettings(shop.settings().withRoutes(routes)));
+        });
+        awaitTables();
+
+        HttpResponse<String> response = global.get("/a/b/c?x");
+
+        assertThat(response.body()).endsWith("GET /b/c?x");
+        assertThat(response.headers().allValues("A")).containsExactly("b");
     }
 
     @Test

@@ -21,6 +21,12 @@ import reactor.netty.resources.LoopResources;
 class StartupIT {
 
     @Test
+    void rejectsSpringCloudGatewayRoutes(@TempDir Path directory) {
+        assertThatThrownBy(() -> TestGateway.start(directory, "--spring.cloud.gateway.server.webflux.routes[0].id=a"))
+                .hasMessageContaining("Declare the route in the routes of a cluster");
+    }
+
+    @Test
     void rejectsServerPortAndNamesTheCorrectSettings(@TempDir Path directory) {
         assertThatThrownBy(() -> TestGateway.start(directory, "--server.port=8080"))
                 .hasMessageContaining("server.port")

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
@@ -51,6 +52,11 @@ public final class TestSettings {
 
     static ClusterSettings withCache(ClusterSettings settings, CacheSettings cache) {
         return with(settings, Optional.of(cache), Optional.empty());
+    }
+
+    /** Returns settings with long timeouts and these routes, given as the elements of a YAML list. */
+    static ClusterSettings withRoutes(String routes) {
+        return withLimits(Limits.NONE, HoldfastJson.yamlMapper().readValue("[" + routes + "]", Route[].class));
     }
 
     static ClusterSettings withoutRoutes() {

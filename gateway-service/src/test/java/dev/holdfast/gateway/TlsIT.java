@@ -3,7 +3,7 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.tls.HttpsRedirect;
+import dev.holdfast.gateway.tls.PlainHttpServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -184,7 +184,7 @@ class TlsIT {
 
     @Test
     void redirectsHttpToHttps() {
-        int port = gateway.process().dataPlane().getBean(HttpsRedirect.class).port();
+        int port = gateway.process().dataPlane().getBean(PlainHttpServer.class).port();
         try (RawClient client = new RawClient(port, "127.0.0.1")) {
             client.send("POST /a?b=c HTTP/1.1\r\nHost: shop.example:8080\r\nConnection: close\r\n\r\n");
             assertThat(client.readAll())

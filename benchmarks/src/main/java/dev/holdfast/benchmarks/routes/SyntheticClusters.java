@@ -13,6 +13,7 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Priority;
 import dev.holdfast.model.traffic.Route;
+import dev.holdfast.model.traffic.RouteRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates clusters with 100 routes and 200 healthy nodes each. Most routes match a host. Two match a path on any
- * host: {@link #path}, and {@link #pathOfFirstNode}, which routes only to the first node.
+ * host: {@link #path}, and {@link #pathOfFirstNode}, which routes only to the first node. Every route has two filters.
  *
  * @param port the port of all nodes, each of which has its own loopback address in 127.0.0.0/8
  */
@@ -78,7 +79,9 @@ public record SyntheticClusters(int count, int port) {
                 new Route(
                         Route.ANY_HOST, pathOfFirstNode(number), FIRST_NODE_LABELS, Priority.NORMAL, Optional.empty()));
         ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
-                .routes(Stream.concat(hosts, paths).toList())
+                .routes(Stream.concat(hosts, paths)
+                        .map(SyntheticClusters::withFilters)
+                        .toList())
                 .build();
         List<Node> nodes = IntStream.range(0, NODES)
                 .mapToObj(node -> node(id, node, address(number, node)))
@@ -90,6 +93,13 @@ public record SyntheticClusters(int count, int port) {
                         .map(Node::id)
                         .collect(Collectors.toMap(Function.identity(), ClusterStateWriter::healthy)),
                 Optional.empty());
+    }
+
+    /** No two routes have the same filters. */
+    private static Route withFilters(Route route) {
+        return route.withFilters(List.of(
+                RouteRule.parse("AddRequestHeader=X-Route, " + route.name()),
+                RouteRule.parse("SetResponseHeader=X-Route, " + route.name())));
     }
 
     private Node node(ClusterId cluster, int number, String address) {

@@ -60,8 +60,8 @@ final class ImportConflicts {
     private static Stream<String> endpoints(Cluster cluster) {
         return Stream.concat(
                 cluster.settings().routes().stream()
-                        .map(route ->
-                                "route " + route.host() + route.pathPrefix().replaceFirst("/?$", "/")),
+                        .flatMap(route -> route.matchKey().stream())
+                        .map(key -> "route " + key),
                 cluster.settings().postgresql().stream()
                         .flatMap(postgresql -> postgresql.listeners().ports().stream())
                         .map(port -> "port " + port));

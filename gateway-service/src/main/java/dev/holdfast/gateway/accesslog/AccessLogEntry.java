@@ -139,7 +139,7 @@ public final class AccessLogEntry {
         writeText(json, "protocol", protocol);
         json.writeNumberProperty("status", status);
         json.writeNumberProperty("bytes", bytes);
-        writeText(json, "route", matched == null ? null : matched.host() + matched.pathPrefix());
+        writeText(json, "route", matched == null ? null : matched.name());
         writeText(json, "cluster", cluster);
         writeText(json, "node", node);
         json.writeNumberProperty("attempts", attempts);

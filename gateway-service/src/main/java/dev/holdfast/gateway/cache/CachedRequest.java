@@ -9,12 +9,15 @@ import dev.holdfast.gateway.cache.RequestCoalescer.FetchKey;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.BodyCopier;
 import dev.holdfast.gateway.stage.ForwardingChain;
+import dev.holdfast.gateway.stage.OriginalRequest;
 import dev.holdfast.gateway.stage.Subrequest;
 import dev.holdfast.gateway.stage.SubrequestResponse;
 import dev.holdfast.model.traffic.CacheSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +48,9 @@ final class CachedRequest {
 
     /** Statuses for which a stale response is served instead (RFC 5861, section 4). */
     private static final Set<Integer> FAILURE_STATUSES = Set.of(500, 502, 503, 504);
+
+    /** Every response varies by this pseudo-header. Its name is invalid in HTTP, so clients cannot send it. */
+    private static final String ROUTE_VARIANT = "(route)";
 
     private final ResponseCache cache;
     private final ServerWebExchange exchange;
@@ -78,10 +84,26 @@ final class CachedRequest {
         this.control = control;
         this.settings = settings;
         ServerHttpRequest request = exchange.getRequest();
-        this.key = cache.cacheKey(request, match);
-        this.headers = request.getHeaders();
+        this.key = cache.cacheKey(exchange, match);
+        this.headers = selectingHeaders(exchange);
         this.head = request.getMethod().equals(HttpMethod.HEAD);
         this.startedAt = now();
+    }
+
+    /** Returns the headers that select a cached response: those that the node receives, and the route's variant. */
+    private static HttpHeaders selectingHeaders(ServerWebExchange exchange) {
+        OriginalRequest original = OriginalRequest.of(exchange);
+        if (original.variant().isEmpty()) {
+            return exchange.getRequest().getHeaders();
+        }
+        HttpHeaders headers = HttpHeaders.copyOf(exchange.getRequest().getHeaders());
+        headers.put(ROUTE_VARIANT, original.variant());
+        // The response is private even if a filter has moved the credentials to another header.
+        original.request()
+                .getHeaders()
+                .getOrEmpty(HttpHeaders.AUTHORIZATION)
+                .forEach(value -> headers.add(HttpHeaders.AUTHORIZATION, value));
+        return headers;
     }
 
     private long now() {
@@ -132,7 +154,7 @@ final class CachedRequest {
 
     /** Returns how long a fetch may delay coalesced requests, or a client that could be served a stale response. */
     private Duration maxWait() {
-        return match.cluster().settings().retries().slowResponseTime();
+        return match.retries().slowResponseTime();
     }
 
     private Mono<Void> awaitFetch(Fetch otherFetch, @Nullable CachedResponse cached, Usability usability) {
@@ -377,12 +399,14 @@ final class CachedRequest {
 
         /** Builds the cache entry, or returns empty if uncacheable. Its age comes from this response's headers. */
         private Optional<CachedResponse> toCachedResponse(HttpHeaders response, int status, byte[] body) {
+            List<String> varyHeaders = new ArrayList<>(CachePolicy.varyHeaders(response));
+            varyHeaders.add(ROUTE_VARIANT);
             return freshness(response, status)
                     .map(freshness -> new CachedResponse(
                             status,
                             CachePolicy.storedHeaders(response),
                             body,
-                            CachePolicy.varyValues(CachePolicy.varyHeaders(response), headers),
+                            CachePolicy.varyValues(varyHeaders, headers),
                             freshness,
                             requestedAt - CachePolicy.parseAge(getHeaders()).toNanos()));
         }

@@ -8,6 +8,7 @@ import dev.holdfast.gateway.retry.RetryRules;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.ForwardingChain;
 import dev.holdfast.gateway.stage.ForwardingStage;
+import dev.holdfast.gateway.stage.OriginalRequest;
 import dev.holdfast.gateway.stage.StageClocks;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
@@ -56,7 +57,9 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
                 .register(registry);
     }
 
-    CacheKey cacheKey(ServerHttpRequest request, RouteMatch match) {
+    /** Uses the URI of the client, because filters may move parts of it to headers. */
+    CacheKey cacheKey(ServerWebExchange exchange, RouteMatch match) {
+        ServerHttpRequest request = OriginalRequest.of(exchange).request();
         ClusterId cluster = match.cluster().id();
         boolean trusted = ClientAddress.isFromTrustedProxy(request, trustedProxies);
         return CacheKey.of(cluster, purgeRevisions.getOrDefault(cluster, Revision.NONE), request, trusted);
@@ -124,7 +127,7 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
 
     /** Invalidates the URI before the client sees the response, so later requests miss (RFC 9111, section 4.4). */
     private void invalidateOnSuccess(ServerWebExchange exchange, RouteMatch match) {
-        CacheKey key = cacheKey(exchange.getRequest(), match);
+        CacheKey key = cacheKey(exchange, match);
         exchange.getResponse().beforeCommit(() -> {
             var status = exchange.getResponse().getStatusCode();
             if (status == null || !status.isError()) {

@@ -2,29 +2,20 @@ package dev.holdfast.gateway.forwarding;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR;
 
-import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.accesslog.AccessLogEntry;
-import dev.holdfast.gateway.http.PathNormalizer;
-import dev.holdfast.gateway.http.RequestTarget;
 import dev.holdfast.gateway.http.SingleWriteResponse;
 import dev.holdfast.gateway.routing.RouteMatch;
-import dev.holdfast.gateway.routing.RoutingTable;
-import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.rules.RouteSelector;
 import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.stage.ForwardingChain;
 import dev.holdfast.gateway.stage.ForwardingStage;
 import dev.holdfast.gateway.stage.Subrequest;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.springframework.cloud.gateway.handler.FilteringWebHandler;
 import org.springframework.cloud.gateway.route.Route;
 import org.springframework.core.Ordered;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -41,9 +32,6 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
     /** The attribute that holds the {@link ForwardedRequest}. */
     static final String REQUEST = ForwardedRequest.class.getName();
 
-    private static final Pattern DOT_SEGMENT =
-            Pattern.compile("(/|%2f|%5c)(\\.|%2e){1,2}(/|%2f|%5c|$)", Pattern.CASE_INSENSITIVE);
-
     private final Route route = Route.async()
             .id("clusters")
             .uri("http://cluster.invalid")
@@ -51,7 +39,7 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
             .build();
 
     private final FilteringWebHandler filters;
-    private final RoutingTableHolder table;
+    private final RouteSelector routes;
     private final ClusterForwardingRegistry registry;
     private final DataPlaneLimits limits;
     private final LongSupplier nanoClock;
@@ -60,13 +48,13 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
     /** @param stages what requests pass through before they reach a node, in order */
     public ClusterWebFilter(
             FilteringWebHandler filters,
-            RoutingTableHolder table,
+            RouteSelector routes,
             ClusterForwardingRegistry registry,
             DataPlaneLimits limits,
             LongSupplier nanoClock,
             List<ForwardingStage> stages) {
         this.filters = filters;
-        this.table = table;
+        this.routes = routes;
         this.registry = registry;
         this.limits = limits;
         this.nanoClock = nanoClock;
@@ -82,36 +70,12 @@ public final class ClusterWebFilter implements WebFilter, Ordered {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        ServerHttpRequest request = exchange.getRequest();
-        String host = Objects.requireNonNullElse(request.getHeaders().getFirst(HttpHeaders.HOST), "");
-        RoutingTable routes = table.get();
-        RouteMatch match = routes.match(host, request.getURI().getRawPath());
+        RouteMatch match = routes.select(exchange);
         if (match == null) {
             return chain.filter(exchange);
         }
         AccessLogEntry.recordRoute(exchange, match);
-        if (hasAmbiguousRoute(request, routes, host, match)) {
-            return Mono.error(
-                    new ProblemException(
-                            ProblemCode.MALFORMED_REQUEST,
-                            "The path matches different routes with and without its dot segments; resolve them in the client."));
-        }
         return pipeline.forward(exchange, match);
-    }
-
-    /** Without normalization, a node may or may not resolve dot segments, so both forms must match the same route. */
-    private static boolean hasAmbiguousRoute(
-            ServerHttpRequest request, RoutingTable routes, String host, RouteMatch match) {
-        String forwarded = request.getHeaders().getFirst(RequestTarget.HEADER);
-        if (forwarded == null) {
-            return false;
-        }
-        String path = RequestTarget.percentEncode(forwarded.split("\\?", 2)[0]);
-        if (!DOT_SEGMENT.matcher(path).find()) {
-            return false;
-        }
-        RouteMatch unresolved = routes.match(host, PathNormalizer.withUnreservedDecoded(path));
-        return unresolved == null || !unresolved.route().equals(match.route());
     }
 
     private Mono<Void> forwardToNodes(ServerWebExchange original, RouteMatch match) {

@@ -225,7 +225,11 @@ public final class ForwardedRequest {
     }
 
     Retries retries() {
-        return settings().retries();
+        return match.retries();
+    }
+
+    boolean hasPreparedHeaders() {
+        return match.headersPrepared();
     }
 
     long startedAt() {
@@ -403,9 +407,9 @@ public final class ForwardedRequest {
         return forwardingState.hedgeDelayEstimator().hedgeDelay(retries().slowResponseTime());
     }
 
-    /** Applies the cluster's stream idle timeout, if any, to the connection that carries the response. */
+    /** Applies the stream idle timeout of the route or cluster to the connection that carries the response. */
     Connection withReadTimeout(NodeConnection connection) {
-        Optional<Duration> timeout = settings().limits().streamIdleTimeout();
+        Optional<Duration> timeout = route().streamIdleTimeout().or(settings().limits()::streamIdleTimeout);
         return timeout.isEmpty()
                 ? connection
                 : new ReadTimeoutConnection(connection, new ReadTimeout(timeout.get(), this::schedule, nanoClock));

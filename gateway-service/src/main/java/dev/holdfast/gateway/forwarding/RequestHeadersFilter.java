@@ -5,9 +5,12 @@ import dev.holdfast.gateway.client.ForwardedFor;
 import dev.holdfast.gateway.client.TrustedAddresses;
 import dev.holdfast.gateway.http.HopByHopHeaders;
 import dev.holdfast.gateway.http.RequestRules;
+import dev.holdfast.gateway.http.RequestTarget;
 import dev.holdfast.model.traffic.NodeProtocol;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,15 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
             .map(name -> name.toLowerCase(Locale.ROOT))
             .collect(Collectors.toUnmodifiableSet());
 
+    /** Headers that later stages read, even if they are hop-by-hop. */
+    private static final List<String> CONTROL_HEADERS = List.of(
+            HttpHeaders.HOST,
+            HttpHeaders.CONTENT_LENGTH,
+            HttpHeaders.TRANSFER_ENCODING,
+            HttpHeaders.CONNECTION,
+            HttpHeaders.UPGRADE,
+            RequestTarget.HEADER);
+
     private final TrustedAddresses trusted;
 
     public RequestHeadersFilter(TrustedAddresses trusted) {
@@ -50,27 +62,65 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
 
     @Override
     public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
-        ServerHttpRequest request = exchange.getRequest();
-        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
-        boolean fromTrustedProxy = ClientAddress.isFromTrustedProxy(request, trusted);
-        HopByHopHeaders hopByHop = HopByHopHeaders.of(headers.getOrEmpty(HttpHeaders.CONNECTION));
-        HttpHeaders upstream = new HttpHeaders();
-        headers.forEach((name, values) -> {
-            if (!hopByHop.contains(name) && !isDropped(name, fromTrustedProxy)) {
-                upstream.addAll(name, values);
-            }
-        });
+        ForwardedRequest forwarded = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
+        HttpHeaders upstream = forwarded.hasPreparedHeaders()
+                ? copyExcept(headers, HopByHopHeaders::isAlwaysHopByHop)
+                : sanitize(exchange.getRequest());
         // NodeClient adds it again if it waits for the node.
         upstream.remove(HttpHeaders.EXPECT);
         upstream.remove(ExplainHeadersFilter.REQUEST_HEADER);
-        ForwardedRequest forwarded = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
         if (forwarded.protocol() == NodeProtocol.H2C) {
             // gRPC servers require this header, and the gateway does accept trailers.
             upstream.set(HttpHeaders.TE, "trailers");
         }
+        return upstream;
+    }
+
+    /** Returns the request with the headers for nodes, and those that still control how it is forwarded. */
+    public ServerHttpRequest prepare(ServerHttpRequest request) {
+        HttpHeaders prepared = sanitize(request);
+        for (String name : CONTROL_HEADERS) {
+            List<String> values = request.getHeaders().get(name);
+            if (values != null) {
+                prepared.put(name, values);
+            }
+        }
+        return new ServerHttpRequestDecorator(request) {
+            @Override
+            public HttpHeaders getHeaders() {
+                return prepared;
+            }
+        };
+    }
+
+    /** Returns the scheme and authority that the client used, as a trusted proxy reports them or else as received. */
+    public String ownOrigin(ServerHttpRequest request) {
+        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
+        ProxyHeaders proxy = new ProxyHeaders(request.getHeaders(), ClientAddress.isFromTrustedProxy(request, trusted));
+        return proxy.forwardedProto(received.connectionScheme()) + "://"
+                + proxy.forwardedHost(request.getHeaders().getFirst(HttpHeaders.HOST));
+    }
+
+    private HttpHeaders sanitize(ServerHttpRequest request) {
+        HttpHeaders headers = request.getHeaders();
+        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
+        boolean fromTrustedProxy = ClientAddress.isFromTrustedProxy(request, trusted);
+        HopByHopHeaders hopByHop = HopByHopHeaders.of(headers.getOrEmpty(HttpHeaders.CONNECTION));
+        HttpHeaders upstream =
+                copyExcept(headers, name -> hopByHop.contains(name) || isDropped(name, fromTrustedProxy));
         addForwardedHeaders(
                 upstream, new ProxyHeaders(headers, fromTrustedProxy), request, received.connectionScheme());
         return upstream;
+    }
+
+    private static HttpHeaders copyExcept(HttpHeaders headers, Predicate<String> excluded) {
+        HttpHeaders copy = new HttpHeaders();
+        headers.forEach((name, values) -> {
+            if (!excluded.test(name)) {
+                copy.addAll(name, values);
+            }
+        });
+        return copy;
     }
 
     /** Many servers treat {@code _} and {@code -} in header names as equivalent, so both forms are dropped. */

@@ -71,7 +71,7 @@ public final class ProblemResponseHandler implements WebExceptionHandler, Ordere
         }));
     }
 
-    /** Returns the problem with which the gateway reports an error. */
+    /** Returns the problem that a client is shown for an error. */
     public static ProblemException toProblem(Throwable error) {
         return switch (error) {
             case ProblemException problem -> problem;

@@ -131,7 +131,7 @@ public final class MirrorStage implements ForwardingStage {
                     original,
                     new MirrorRequest(original.getRequest(), match.cluster().id(), body),
                     new DiscardingResponse(original.getResponse().bufferFactory()));
-            var _ = Mono.defer(() -> next.forward(copy, new RouteMatch(cluster, route())))
+            var _ = Mono.defer(() -> next.forward(copy, new RouteMatch(cluster, route(), match.headersPrepared())))
                     .timeout(TIMEOUT, scheduler)
                     .subscribeOn(scheduler)
                     .doFinally(signal -> permits.release())

@@ -12,6 +12,7 @@ import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.model.traffic.Route;
+import dev.holdfast.model.traffic.RouteRetries;
 import dev.holdfast.model.traffic.StickyCookie;
 import java.time.Duration;
 import java.util.Collections;
@@ -110,14 +111,23 @@ public final class GlobalGatewayStateMapper {
         return nodes.stream().filter(predicate).map(Node::region).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Omits label selection and rate limits, which the regional gateways apply. */
+    /** Omits what the regional gateways apply. They match the route again, so they must get the original request. */
+    private static Route globalRoute(Route route, Retries cluster) {
+        return route.with()
+                .nodes(Map.of())
+                .rateLimit(Optional.empty())
+                .filters(List.of())
+                .response(Optional.empty())
+                .retries(route.retries().map(own -> RouteRetries.of(globalRetries(own.applyTo(cluster)))))
+                .build();
+    }
+
     private static ClusterSettings globalSettings(ClusterSettings gateways, Cluster upstream) {
         ClusterSettings cluster = upstream.settings();
         return gateways.toBuilder()
                 .balancing(globalBalancing(gateways.balancing(), upstream.id()))
                 .routes(cluster.routes().stream()
-                        .map(route -> new Route(
-                                route.host(), route.pathPrefix(), Map.of(), route.priority(), Optional.empty()))
+                        .map(route -> globalRoute(route, cluster.retries()))
                         .toList())
                 .protocol(gatewayProtocol(cluster.protocol()))
                 .retries(globalRetries(cluster.retries()))

@@ -2,6 +2,8 @@ package dev.holdfast.gateway.routing;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.Route;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,12 +29,16 @@ final class RouteIndex {
     /** Any character that does not end path parameters. */
     private static final char NON_SEPARATOR = ';';
 
-    /** A route and its cluster. */
-    record ClusterRoute(ClusterId cluster, Route route) {}
+    /** Routes that are equal in this order keep the order of their cluster IDs, and then of their declaration. */
+    private static final Comparator<Route> PRECEDENCE = Comparator.<Route>comparingInt(
+                    route -> route.order().orElse(0))
+            .thenComparingInt(
+                    route -> (route.hasWeight() ? 1 : 0) - route.predicates().size())
+            .thenComparing(route -> !route.hasWeight());
 
     private final Map<String, Segment> exactHosts = new HashMap<>();
     private final Map<String, Segment> domains = new HashMap<>();
-    private final Segment anyHost = new Segment();
+    private final Segment anyHost = new Segment(null);
 
     /** If two clusters declare the same route, the cluster with the lower ID wins. */
     RouteIndex(SortedMap<ClusterId, List<Route>> routes) {
@@ -45,37 +51,38 @@ final class RouteIndex {
             return anyHost;
         }
         return host.startsWith(WILDCARD)
-                ? domains.computeIfAbsent(host.substring(WILDCARD.length()), name -> new Segment())
-                : exactHosts.computeIfAbsent(host, name -> new Segment());
+                ? domains.computeIfAbsent(host.substring(WILDCARD.length()), name -> new Segment(null))
+                : exactHosts.computeIfAbsent(host, name -> new Segment(null));
     }
 
     /**
-     * Returns the longest matching prefix of the most specific matching host, or null if there is none.
+     * Returns the longest matching prefix of the most specific matching host, or null if there is none. Skips
+     * routes whose predicates do not match.
      *
      * @param host the Host header, in any case and with an optional port; empty if the request has none
      * @param encoded the percent-encoded path, without dot segments
      */
     @Nullable
-    ClusterRoute find(String host, String encoded) {
+    ClusterRoute find(String host, String encoded, RouteCondition condition) {
         String name = normalizeHost(host);
         String path = decode(encoded, '/');
-        ClusterRoute found = findDecoded(name, path);
+        ClusterRoute found = findDecoded(name, path, condition);
         String other = path.indexOf(';') < 0 ? path : decode(encoded, NON_SEPARATOR);
-        return other.equals(path) || Objects.equals(found, findDecoded(name, other)) ? found : null;
+        return other.equals(path) || Objects.equals(found, findDecoded(name, other, condition)) ? found : null;
     }
 
-    private @Nullable ClusterRoute findDecoded(String name, String path) {
-        ClusterRoute found = find(exactHosts.get(name), path);
+    private @Nullable ClusterRoute findDecoded(String name, String path, RouteCondition condition) {
+        ClusterRoute found = find(exactHosts.get(name), path, condition);
         int dot = domains.isEmpty() ? -1 : name.indexOf('.');
         while (found == null && dot >= 0) {
-            found = find(domains.get(name.substring(dot + 1)), path);
+            found = find(domains.get(name.substring(dot + 1)), path, condition);
             dot = name.indexOf('.', dot + 1);
         }
-        return found != null ? found : anyHost.find(path);
+        return found != null ? found : anyHost.find(path, condition);
     }
 
-    private static @Nullable ClusterRoute find(@Nullable Segment root, String path) {
-        return root == null ? null : root.find(path);
+    private static @Nullable ClusterRoute find(@Nullable Segment root, String path, RouteCondition condition) {
+        return root == null ? null : root.find(path, condition);
     }
 
     private static String normalizeHost(String host) {
@@ -120,24 +127,44 @@ final class RouteIndex {
     private static final class Segment {
 
         private final Map<String, Segment> children = new HashMap<>();
-        private @Nullable ClusterRoute clusterRoute;
+        private final List<ClusterRoute> candidates = new ArrayList<>(0);
+        private final @Nullable Segment parent;
+
+        Segment(@Nullable Segment parent) {
+            this.parent = parent;
+        }
 
         void add(ClusterRoute route) {
             Segment current = this;
             for (String name : decode(route.route().pathPrefix(), '/').split("/", -1)) {
                 if (!name.isEmpty()) {
-                    current = current.children.computeIfAbsent(name, absent -> new Segment());
+                    Segment shorter = current;
+                    current = current.children.computeIfAbsent(name, absent -> new Segment(shorter));
                 }
             }
-            if (current.clusterRoute == null) {
-                current.clusterRoute = route;
+            int position = current.candidates.size();
+            while (position > 0
+                    && PRECEDENCE.compare(current.candidates.get(position - 1).route(), route.route()) > 0) {
+                position--;
             }
+            current.candidates.add(position, route);
         }
 
         @Nullable
-        ClusterRoute find(String path) {
+        ClusterRoute find(String path, RouteCondition condition) {
+            for (Segment prefix = longestPrefix(path); prefix != null; prefix = prefix.parent) {
+                for (int i = 0; i < prefix.candidates.size(); i++) {
+                    ClusterRoute candidate = prefix.candidates.get(i);
+                    if (candidate.route().predicates().isEmpty() || condition.matches(prefix.candidates, i)) {
+                        return candidate;
+                    }
+                }
+            }
+            return null;
+        }
+
+        private Segment longestPrefix(String path) {
             Segment current = this;
-            ClusterRoute longest = clusterRoute;
             int start = 1;
             while (!current.children.isEmpty() && start <= path.length()) {
                 int slash = path.indexOf('/', start);
@@ -148,11 +175,10 @@ final class RouteIndex {
                         break;
                     }
                     current = child;
-                    longest = current.clusterRoute != null ? current.clusterRoute : longest;
                 }
                 start = end + 1;
             }
-            return longest;
+            return current;
         }
 
         private @Nullable Segment child(String name) {

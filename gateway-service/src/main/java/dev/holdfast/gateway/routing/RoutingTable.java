@@ -88,14 +88,20 @@ public final class RoutingTable {
      *
      * @param host the Host header; empty if the request has none
      * @param path the percent-encoded path, without dot segments
+     * @param condition called only for routes that have predicates
      */
-    public @Nullable RouteMatch match(String host, String path) {
-        RouteIndex.ClusterRoute found = index.find(host, path);
+    public @Nullable RouteMatch match(String host, String path, RouteCondition condition) {
+        ClusterRoute found = index.find(host, path, condition);
         if (found == null) {
             return null;
         }
         RoutedCluster cluster = clusters.get(found.cluster());
-        return cluster == null ? null : new RouteMatch(cluster, found.route());
+        return cluster == null ? null : new RouteMatch(cluster, found.route(), false);
+    }
+
+    /** Returns the best route among those without predicates, or null if there is none. */
+    public @Nullable RouteMatch match(String host, String path) {
+        return match(host, path, (candidates, position) -> false);
     }
 
     public @Nullable RoutedCluster cluster(ClusterId id) {

@@ -1,64 +1,58 @@
 package dev.holdfast.gateway.tls;
 
-import io.netty.handler.codec.http.HttpHeaderNames;
-import java.time.Duration;
+import dev.holdfast.gateway.http.RequestTarget;
+import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.rules.RouteSelector;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
-import org.springframework.context.SmartLifecycle;
-import reactor.netty.DisposableServer;
-import reactor.netty.http.server.HttpServer;
+import org.springframework.core.Ordered;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
-import reactor.netty.http.server.HttpServerResponse;
 
-/** Serves a plain HTTP port that redirects every request to the same URL with HTTPS on the default port. */
-public final class HttpsRedirect implements SmartLifecycle {
+/** Redirects plain HTTP requests to the same URL with HTTPS on the default port, unless their route allows HTTP. */
+public final class HttpsRedirect implements WebFilter, Ordered {
 
-    /** The timeout for opening or closing the port, which is normally immediate. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private final RouteSelector routes;
 
-    /** Unlike 301, this status preserves the method and body. */
-    private static final int PERMANENT_REDIRECT = 308;
+    public HttpsRedirect(RouteSelector routes) {
+        this.routes = routes;
+    }
 
-    private final HttpServer server;
-    private volatile @Nullable DisposableServer running;
-
-    /** @param server configured with the address, the port, and the limits of the data port */
-    public HttpsRedirect(HttpServer server) {
-        this.server = server;
+    /** Runs just before the filter that forwards requests. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE - 1;
     }
 
     @Override
-    public void start() {
-        running = server.handle(HttpsRedirect::redirect).bindNow(TIMEOUT);
-    }
-
-    private static Publisher<Void> redirect(HttpServerRequest request, HttpServerResponse response) {
-        String host = Objects.requireNonNullElse(request.requestHeaders().get(HttpHeaderNames.HOST), "");
-        int port = host.indexOf(':', host.indexOf(']') + 1);
-        String name = port < 0 ? host : host.substring(0, port);
-        return response.status(PERMANENT_REDIRECT)
-                .header(HttpHeaderNames.LOCATION, "https://" + name + request.uri())
-                .header(HttpHeaderNames.CONTENT_LENGTH, "0")
-                .send();
-    }
-
-    /** Returns the bound port, which is an ephemeral port if 0 was configured. */
-    public int port() {
-        return Objects.requireNonNull(running, "the redirect port is not open").port();
-    }
-
-    @Override
-    public void stop() {
-        DisposableServer open = running;
-        if (open != null) {
-            open.disposeNow(TIMEOUT);
-            running = null;
+    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+        ServerHttpRequest request = exchange.getRequest();
+        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
+        if (received.connectionScheme().equals("https") || allowsHttp(exchange)) {
+            return chain.filter(exchange);
         }
+        String host = Objects.requireNonNullElse(request.getHeaders().getFirst(HttpHeaders.HOST), "");
+        int port = host.indexOf(':', host.indexOf(']') + 1);
+        ServerHttpResponse response = exchange.getResponse();
+        // Unlike 301, this status preserves the method and body.
+        response.setStatusCode(HttpStatus.PERMANENT_REDIRECT);
+        response.getHeaders()
+                .set(
+                        HttpHeaders.LOCATION,
+                        "https://" + (port < 0 ? host : host.substring(0, port))
+                                + RequestTarget.forwardedTarget(request));
+        return response.setComplete();
     }
 
-    @Override
-    public boolean isRunning() {
-        return running != null;
+    private boolean allowsHttp(ServerWebExchange exchange) {
+        RouteMatch match = routes.select(exchange);
+        return match != null && match.route().allowHttp();
     }
 }

@@ -11,7 +11,8 @@ import org.springframework.boot.web.server.Ssl;
  *
  * @param bundle the SSL bundle of the default certificate, used if no server name matches; empty disables TLS
  * @param serverNameBundles certificates for specific host names (SNI)
- * @param redirectPort the port that redirects plain HTTP to HTTPS with 308; 0 selects a free port. Disabled if unset
+ * @param redirectPort the port that redirects plain HTTP to HTTPS with 308, and serves the routes that set
+ *     {@code allowHttp}; 0 selects a free port. Disabled if unset
  */
 @ConfigurationProperties("holdfast.gateway.tls")
 public record TlsSettings(

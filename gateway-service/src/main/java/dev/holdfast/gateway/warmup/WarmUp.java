@@ -20,6 +20,7 @@ import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.hints.HintSettings;
 import dev.holdfast.gateway.http.ProblemResponseHandler;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.rules.RouteSelector;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -173,7 +174,8 @@ public final class WarmUp implements SmartLifecycle {
                 true);
         ClusterForwardingRegistry registry = new ClusterForwardingRegistry(new BalancerContext(
                 table, outlierDetector, nodes::of, ThreadLocalRandom::current, nanoClock, Optional.empty(), List::of));
-        return new ClusterWebFilter(filters, table, registry, settings.limits(), nanoClock, List.of());
+        return new ClusterWebFilter(
+                filters, RouteSelector.withoutPredicates(table), registry, settings.limits(), nanoClock, List.of());
     }
 
     @Override

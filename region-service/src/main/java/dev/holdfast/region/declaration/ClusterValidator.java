@@ -1,16 +1,10 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.traffic.Route;
-import dev.holdfast.region.declaration.ExistingResources.RouteKey;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +18,7 @@ public final class ClusterValidator {
     public static void check(
             ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         violations.checkId(declared.id(), id);
-        checkRoutes(id, declared.routes(), existing, violations);
+        RouteValidator.check(id, declared, existing, violations);
         HealthCheckValidator.check(declared.check(), existing, violations);
         DependencyValidator.check(id, declared, existing, violations);
         BalancingValidator.check(declared, existing, violations);
@@ -58,34 +52,6 @@ public final class ClusterValidator {
                 ejection.baseEjectionTime(),
                 "maxEjectionTime",
                 ejection.maxEjectionTime());
-    }
-
-    private static void checkRoutes(
-            ClusterId id, List<Route> routes, ExistingResources existing, Violations violations) {
-        Map<RouteKey, Integer> seen = new HashMap<>();
-        for (int i = 0; i < routes.size(); i++) {
-            Route route = routes.get(i);
-            if (route == null) {
-                continue;
-            }
-            String normalized = RoutePathNormalizer.normalize(route.pathPrefix());
-            if (!normalized.equals(route.pathPrefix())) {
-                violations.add("routes[" + i + "].pathPrefix", "must be in normalized form; use " + normalized);
-                continue;
-            }
-            RouteKey key = RouteKey.of(route);
-            Integer first = seen.putIfAbsent(key, i);
-            if (first != null) {
-                violations.add("routes[" + i + "]", "duplicates routes[" + first + "]");
-            }
-            ClusterId owner = existing.routes().get(key);
-            if (owner != null && !owner.equals(id)) {
-                violations.addConflict(
-                        ProblemCode.ROUTE_TAKEN,
-                        "routes[" + i + "]",
-                        "route " + route.host() + route.pathPrefix() + " is already used by cluster " + owner);
-            }
-        }
     }
 
     static void checkPath(String field, @Nullable String path, Violations violations) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * The existing resources that a new declaration can reference or conflict with.
  *
  * @param zones the zones of each region
- * @param routes the cluster that owns each route
+ * @param routes the cluster that owns each route, by {@link Route#matchKey}
  * @param listeners the cluster that owns each gateway port
  * @param nodes the cluster that owns each node
  * @param httpClusters the clusters that serve HTTP
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 public record ExistingResources(
         Map<RegionId, List<ZoneId>> zones,
-        Map<RouteKey, ClusterId> routes,
+        Map<String, ClusterId> routes,
         Map<Integer, ClusterId> listeners,
         Map<NodeId, ClusterId> nodes,
         Set<ClusterId> httpClusters,
@@ -58,7 +58,7 @@ public record ExistingResources(
         regions.forEach(region -> zones.put(region.id(), region.zones()));
         Map<NodeId, ClusterId> owners = new HashMap<>();
         nodes.forEach(node -> owners.put(node.id(), node.cluster()));
-        Map<RouteKey, ClusterId> routes = new HashMap<>();
+        Map<String, ClusterId> routes = new HashMap<>();
         Map<Integer, ClusterId> listeners = new HashMap<>();
         Map<String, ClusterId> published = new HashMap<>();
         Set<ClusterId> httpClusters = new HashSet<>();
@@ -66,7 +66,7 @@ public record ExistingResources(
         for (Cluster cluster : clusters) {
             ClusterId id = cluster.id();
             ClusterSettings settings = cluster.settings();
-            settings.routes().forEach(route -> routes.put(RouteKey.of(route), id));
+            settings.routes().forEach(route -> route.matchKey().ifPresent(key -> routes.put(key, id)));
             settings.publish().ifPresent(publish -> publishedNames(publish).forEach(name -> published.put(name, id)));
             dependencies.put(id, settings.check().dependsOn());
             if (settings.postgresql().isPresent()) {
@@ -105,17 +105,5 @@ public record ExistingResources(
         return kubernetes.services().stream()
                 .map(service -> kubernetes.namespace() + "/" + service)
                 .toList();
-    }
-
-    /**
-     * The identity of a route: {@code /shop} and {@code /shop/} match the same requests. {@link RoutePathNormalizer}
-     * rules out all other equivalent spellings.
-     */
-    public record RouteKey(String host, String pathPrefix) {
-
-        public static RouteKey of(Route route) {
-            String prefix = route.pathPrefix();
-            return new RouteKey(route.host(), prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix);
-        }
     }
 }

@@ -12,10 +12,14 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.traffic.RouteRule;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
+import io.swagger.v3.oas.models.media.ComposedSchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
@@ -44,6 +48,14 @@ public class OpenApiConfiguration {
         schemas.replaceWithSchema(
                 RoutingControlId.class,
                 new StringSchema().pattern(RoutingControlId.PATTERN).example("eu/shop"));
+        Schema<?> expandedRule = new ObjectSchema()
+                .addProperty("name", new StringSchema().description("Name of the Spring Cloud Gateway factory."))
+                .addProperty(
+                        "args", new ObjectSchema().additionalProperties(true).description("Arguments by name."))
+                .addRequiredItem("name");
+        schemas.replaceWithSchema(
+                RouteRule.class,
+                new ComposedSchema().addOneOfItem(new StringSchema()).addOneOfItem(expandedRule));
         schemas.replaceWithSchema(Lsn.class, new StringSchema().example("16/B374D848"));
         schemas.replaceWithSchema(Endpoint.class, new StringSchema().example("10.0.0.7:8080"));
         schemas.replaceWithSchema(DnsName.class, new StringSchema().example("orders.example.org."));

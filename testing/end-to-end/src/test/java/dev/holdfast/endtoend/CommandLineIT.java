@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class CommandLineIT {
 
     @Test
     void appliesTheExamples() throws Exception {
-        String manifests = readExamples();
+        String manifests = readExamples("examples");
         assertThat(holdfast.run("diff -f -", manifests, 1).out()).contains("+++ applied/cluster/web");
 
         String created = holdfast.run("apply -f -", manifests, 0).out();
@@ -40,20 +41,51 @@ class CommandLineIT {
                     .atMost(TIMEOUT)
                     .until(() -> quickstart.control().isInRotation("web-1"));
         } finally {
-            for (String line : created.lines()
-                    .filter(each -> each.endsWith(" created"))
-                    .toList()
-                    .reversed()) {
-                quickstart.control().delete("/api/v1/" + line.replace("/", "s/").replace(" created", ""));
-            }
+            deleteCreated(created);
             quickstart.control().put("/api/v1/alert-rules/REPLICATION_LAG", "{}");
         }
     }
 
+    @Test
+    void appliesTheRouteExamplesAndKeepsThemAfterAnInvalidChange() throws Exception {
+        String manifests = readExamples("examples/routes");
+        String created = holdfast.run("apply -f -", manifests, 0).out();
+        try {
+            assertThat(holdfast.run("apply -f -", manifests.replace("StripPrefix=1", "StripPrefix=one"), 1)
+                            .err())
+                    .contains("routes[0].filters[0]", "must be a whole number");
+            assertThat(holdfast.run("diff -f -", manifests, 0).out()).isEmpty();
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(curl("printer", "/")).contains("Location: /app/");
+                assertThat(curl("social", "/streaming")).contains("node-2", "Strict-Transport-Security");
+                assertThat(curl("api", "/orders")).contains("node-1");
+                assertThat(curl("api", "/orders?preview=true")).contains("node-2", "private, no-cache");
+            });
+        } finally {
+            deleteCreated(created);
+        }
+    }
+
+    private String curl(String subdomain, String target) throws Exception {
+        return new Shell(Map.of())
+                .run("curl -si --noproxy '*' -H 'Host: %s.example.com' -H 'X-Channel: beta' '%s%s'"
+                        .formatted(subdomain, quickstart.gateway(), target));
+    }
+
+    private void deleteCreated(String applyOutput) throws Exception {
+        for (String line : applyOutput
+                .lines()
+                .filter(each -> each.endsWith(" created"))
+                .toList()
+                .reversed()) {
+            quickstart.control().delete("/api/v1/" + line.replace("/", "s/").replace(" created", ""));
+        }
+    }
+
     /** Returns the manifests with the ports of this quickstart. */
-    private String readExamples() throws IOException {
+    private String readExamples(String directory) throws IOException {
         StringJoiner manifests = new StringJoiner("---\n");
-        try (Stream<Path> files = Files.list(RunningQuickstart.home().resolve("examples"))) {
+        try (Stream<Path> files = Files.list(RunningQuickstart.home().resolve(directory))) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".yaml")).toList()) {
                 manifests.add(Files.readString(file));

@@ -1,0 +1,119 @@
+package dev.holdfast.gateway.rules;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.holdfast.api.problem.FieldError;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.route.RouteRuleValidator;
+import dev.holdfast.api.route.RuleType;
+import dev.holdfast.model.traffic.Route;
+import dev.holdfast.model.traffic.RouteRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.gateway.filter.GatewayFilter;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/**
+ * Compiles each route when it is first used, so that the time to apply a routing table does not depend on its rules.
+ * Thread-safe.
+ *
+ * <p>The API rejects invalid rules, but a newer version or an edited snapshot can still supply them. A route with an
+ * invalid predicate matches nothing, and one with an invalid filter fails its own requests.
+ */
+public final class RouteCompiler {
+
+    private static final Logger log = LoggerFactory.getLogger(RouteCompiler.class);
+    private static final CompiledRoute WITHOUT_RULES = CompiledRoute.of(exchange -> true, null);
+
+    private final RuleFactories factories;
+
+    /** Keyed by identity. An entry lasts as long as a routing table or a request refers to the route. */
+    private final LoadingCache<Route, CompiledRoute> compiled;
+
+    public RouteCompiler(RuleFactories factories) {
+        this.factories = factories;
+        this.compiled = Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(this::compile);
+    }
+
+    CompiledRoute get(Route route) {
+        return route.predicates().isEmpty()
+                        && route.filters().isEmpty()
+                        && route.cors().isEmpty()
+                ? WITHOUT_RULES
+                : compiled.get(route);
+    }
+
+    private CompiledRoute compile(Route route) {
+        CompiledRoute matching = CompiledRoute.of(exchange -> false, null);
+        try {
+            matching = compilePredicates(requireValid(route.withFilters(List.of())));
+            return addFilters(matching, requireValid(route));
+        } catch (RuntimeException e) {
+            log.error(
+                    "Route {} is invalid and serves no requests; declare it again, or upgrade this gateway",
+                    route.name(),
+                    e);
+            return CompiledRoute.of(
+                    matching.predicate(),
+                    matching.weight(),
+                    (exchange, chain) -> Mono.error(new ProblemException(
+                            ProblemCode.BAD_GATEWAY, "The gateway cannot run the filters of this route.")));
+        }
+    }
+
+    private static Route requireValid(Route route) {
+        List<FieldError> errors = RouteRuleValidator.validate(route);
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(
+                    errors.getFirst().field() + ": " + errors.getFirst().message());
+        }
+        return route;
+    }
+
+    private CompiledRoute compilePredicates(Route route) {
+        Predicate<ServerWebExchange> all = exchange -> true;
+        CompiledRoute.Weight weight = null;
+        for (RouteRule rule : route.predicates()) {
+            RuleType type = RuleType.named(rule.name()).orElseThrow();
+            Map<String, String> arguments = type.arguments(rule);
+            all = all.and(factories.createPredicate(type, arguments));
+            if (type == RuleType.WEIGHT) {
+                weight = new CompiledRoute.Weight(
+                        Objects.requireNonNull(arguments.get("weight.group")),
+                        Integer.parseInt(Objects.requireNonNull(arguments.get("weight.weight"))));
+            }
+        }
+        return CompiledRoute.of(all, weight);
+    }
+
+    private CompiledRoute addFilters(CompiledRoute matching, Route route) {
+        List<GatewayFilter> request = new ArrayList<>();
+        List<GatewayFilter> response = new ArrayList<>();
+        StringBuilder variant = new StringBuilder().append(route.predicates()).append(new TreeMap<>(route.nodes()));
+        for (RouteRule rule : route.filters()) {
+            RuleType type = RuleType.named(rule.name()).orElseThrow();
+            GatewayFilter filter = factories.createFilter(type, type.arguments(rule));
+            if (type.phase() == RuleType.Phase.REQUEST) {
+                request.add(filter);
+                variant.append('\n').append(rule);
+            } else {
+                response.addFirst(filter);
+            }
+        }
+        return new CompiledRoute(
+                matching.predicate(),
+                matching.weight(),
+                List.copyOf(request),
+                List.copyOf(response),
+                route.cors().map(CorsHandler::new).orElse(null),
+                variant.toString());
+    }
+}

@@ -1,0 +1,326 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.CacheSettings;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.publisher.Mono;
+
+/** Runs each allowed predicate and filter in a gateway, and combines them with its other features. */
+class RouteRulesIT {
+
+    @RegisterExtension
+    static final SharedGateway SHARED =
+            new SharedGateway("--spring.cloud.gateway.server.webflux.filter.secure-headers.frame-options=SAMEORIGIN");
+
+    private final TestGateway gateway = SHARED.get();
+    private final TestNode node = new TestNode("node-1");
+    private final TestNode other = new TestNode("node-2");
+
+    @AfterEach
+    void stopNodes() {
+        List.of(node, other).forEach(TestNode::close);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Path=/a/*.png, /b/**      | GET /a/x.png | A: b             | 200
+            Path=/a/*.png, /b/**      | GET /b/c/d   | A: b             | 200
+            Path=/a/*.png, /b/**      | GET /a/x.gif | A: b             | 404
+            Path=/**/*.png            | GET /a/b/c.png | A: b           | 200
+            Path=/a                   | GET /a/      | A: b             | 404
+            Path=/a/{id:[0-9]{2}}     | GET /a/12    | A: b             | 200
+            Path=/a/{id:[0-9]{2}}     | GET /a/1x    | A: b             | 404
+            Method=PUT, DELETE        | DELETE /     | A: b             | 200
+            Method=PUT, DELETE        | PROPFIND /   | A: b             | 404
+            Header=X-Beta             | GET /        | x-beta: 1        | 200
+            Header=X-Beta, y.+        | GET /        | X-Beta: no, yes  | 200
+            Header=X-Beta, y.+        | GET /        | X-Beta: eyes     | 404
+            Query=q                   | GET /?q      | A: b             | 200
+            Query=q, a b              | GET /?q=a+b  | A: b             | 200
+            Query=q, a b              | GET /?q=100% | A: b             | 404
+            Cookie=c, v.              | GET /        | Cookie: a=1; c=v2 | 200
+            Cookie=c, v.              | GET /        | Cookie: a=v2     | 404
+            RemoteAddr=::1/128, 127.0.0.1 | GET /    | A: b             | 200
+            RemoteAddr=10.0.0.0/8     | GET /        | X-Forwarded-For: 10.0.0.1 | 404
+            Weight=g, 1               | GET /        | A: b             | 200
+            Weight=g, 0               | GET /        | A: b             | 404
+            """)
+    void evaluatesPredicate(String predicate, String request, String header, int status) {
+        declare("{predicates: ['" + predicate + "']}");
+        assertThat(send(request, header)).startsWith("HTTP/1.1 " + status);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " ; ", textBlock = """
+            StripPrefix                          ; /t/a/b/         ; /a/b/
+            StripPrefix=2                        ; /t/a?x[]=1|%2&y ; /?x[]=1|%2&y
+            StripPrefix=2                        ; /t/a/b%2Fc%25?  ; /b%2Fc%25?
+            PrefixPath=/v/{id}                   ; /t/a%20b        ; /v/a%20b/t/a%20b
+            SetPath=/u/{id}                      ; /t/a%3Fb/c?x=1  ; /u/a%3Fb?x=1
+            RewritePath=^/t/(?<r>.*), /$\\{r}/$1 ; /t/a            ; /a/a
+            RewritePath=^/t/a(.*), $1            ; /t/a//b/c       ; //b/c
+            AddRequestHeader=A, b                ; /t/a?x=|        ; /t/a?x=|
+            """)
+    void rewritesPathAndPreservesQuery(String filter, String target, String forwarded) {
+        declare("{predicates: ['Path=/t/{id}/**'], filters: ['" + filter + "']}");
+        assertThat(send("GET " + target)).endsWith("node-1 GET " + forwarded);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            AddRequestHeader=A, {id}                | A: 1                   | A                  | [1, seven]
+            SetRequestHeader=A, 2                   | A: 1                   | A                  | [2]
+            SetRequestHeader=A, 2                   | Connection: A          | A                  | [2]
+            RemoveRequestHeader=a                   | A: 1                   | A                  | []
+            RemoveRequestHeader=Forwarded           | A: 1                   | Forwarded          | []
+            RemoveRequestHeader=B                   | Connection: keep-alive | Connection         | []
+            AddRequestHeader=X-Forwarded-Prefix, /a | X-Forwarded-Prefix: /b | X-Forwarded-Prefix | [/a]
+            MapRequestHeader=X-Forwarded-For, X-Real-IP | X-Forwarded-For: 10.0.0.1 | X-Real-IP   | [127.0.0.1]
+            SetRequestHostHeader=inner:81           | A: 1                   | Host               | [inner:81]
+            SetRequestHostHeader=inner:81           | A: 1                   | X-Forwarded-Host   | [shop.example]
+            """)
+    void changesRequestHeader(String filter, String sent, String name, String received) {
+        declare("{predicates: ['Path=/{id}'], filters: ['" + filter + "']}");
+        node.setBehavior(echoing(name));
+        assertThat(send("GET /seven", sent)).endsWith("\r\n" + received);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'AddResponseHeader=X-Served-By, a'                        | X-Served-By     | [node-1, a]
+            'AddResponseHeader=X-Served-By, a, false'                 | X-Served-By     | [node-1]
+            'SetResponseHeader=A, first', 'SetResponseHeader=A, last' | A               | [first]
+            'RemoveResponseHeader=X-Served-By'                        | X-Served-By     | []
+            'RewriteResponseHeader=X-Served-By, node-(.), $1'         | X-Served-By     | [1]
+            {name: RewriteResponseHeader, args: {name: X-Served-By, regexp: '-.', replacement: ''}} | X-Served-By | [node]
+            SecureHeaders                                             | X-Frame-Options | [SAMEORIGIN]
+            {name: SecureHeaders, args: {disable: [x-frame-options]}} | X-Frame-Options | []
+            'RedirectTo=301, https://new.example/a, true'             | Location        | [https://new.example/a?x=1]
+            'RedirectTo=301, /a', 'SetResponseHeader=A, b'            | A               | [b]
+            """)
+    void changesResponseHeader(String filters, String name, String values) {
+        declare("{filters: [" + filters + "]}");
+        assertThat(gateway.get("/?x=1").headers().allValues(name)).hasToString(values);
+    }
+
+    /** Spring Cloud Gateway 5.0.2 behaves this way, and the guide says so. */
+    @Test
+    void mergesSlashesAfterStrippedPrefixAndDecodesRedirectedQuery() {
+        declare("{filters: [StripPrefix]}, {pathPrefix: /old, filters: ['RedirectTo=302, /new, true']}");
+
+        assertThat(send("GET /a/b//c")).endsWith("GET /b/c");
+        assertThat(send("GET /old?q=a%26b%3Dc%2B")).contains("Location: /new?q=a&b=c+\r\n");
+    }
+
+    @ParameterizedTest
+    @EnumSource(HttpClient.Version.class)
+    void streamsRequestBodyThroughFilters(HttpClient.Version version) {
+        declare("{filters: [StripPrefix=1]}");
+        node.setBehavior((request, response) ->
+                response.sendString(request.receive().aggregate().asString()));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(gateway.url("/a/b")).version(version);
+        gateway.send(request);
+
+        HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofString("order");
+        assertThat(gateway.send(request.POST(body)).body()).isEqualTo("order");
+        assertThat(gateway.send(request.POST(HttpRequest.BodyPublishers.fromPublisher(body)))
+                        .body())
+                .isEqualTo("order");
+    }
+
+    @Test
+    void prefersOrderThenMorePredicatesAndFallsBackToShorterPrefix() {
+        declare("""
+                {response: {body: root}},
+                {pathPrefix: /a, predicates: [Query=x], response: {body: one}},
+                {pathPrefix: /a, predicates: [Query=x, Query=y], response: {body: two}},
+                {pathPrefix: /a, predicates: [Query=z], order: -1, response: {body: ordered}},
+                {pathPrefix: /b, response: {body: plain}},
+                {pathPrefix: /b, predicates: ['Weight=g, 1'], response: {body: weighted}},
+                {pathPrefix: /b, predicates: [Query=x], response: {body: tester}}""");
+
+        assertThat(Stream.of("/a/b", "/a?x", "/a?x&y", "/a?x&y&z", "/b", "/b?x")
+                        .map(path -> gateway.get(path).body()))
+                .containsExactly("root", "one", "two", "ordered", "weighted", "tester");
+    }
+
+    /** The bounds are more than six standard deviations from the mean. */
+    @Test
+    void splitsRequestsBetweenClustersByWeight() {
+        declare("{predicates: ['Weight=g, 4']}");
+        gateway.declare(
+                new ClusterId("next"), TestSettings.withRoutes("{predicates: ['Weight=g, 1']}"), List.of(other));
+
+        for (int i = 0; i < 400; i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+
+        assertThat(other.requestCount()).isBetween(30, 135);
+    }
+
+    @Test
+    void rejectsRewrittenRequestThatCannotBeForwarded() {
+        declare("""
+                {pathPrefix: /dot, filters: [SetPath=/a/./b]},
+                {pathPrefix: /relative, filters: ['RewritePath=^/, x']},
+                {predicates: ['Path=/header/{id}'], filters: ['SetRequestHeader=A, {id}']}""");
+
+        assertThat(List.of("/dot", "/relative", "/header/a%07b"))
+                .allSatisfy(path -> assertThat(send("GET " + path)).startsWith("HTTP/1.1 400"));
+        assertThat(node.requestCount()).isZero();
+    }
+
+    /** An unanchored search is quadratic, which exceeds the budget long before it takes noticeable time. */
+    @Test
+    void boundsCostOfRegularExpressions() {
+        declare("{filters: ['RewritePath=([a-z]+)[.]htm$, $1.html', 'RewriteResponseHeader=A, [a-z]+;, b']}");
+        String word = "a".repeat(1000);
+
+        assertThat(send("GET /index.htm")).endsWith("/index.html");
+        assertThat(send("GET /" + word)).startsWith("HTTP/1.1 400").contains("RewritePath");
+        node.setBehavior((request, response) -> response.header("A", word).sendString(Mono.just("body")));
+        assertThat(send("GET /")).startsWith("HTTP/1.1 502").contains("RewriteResponseHeader");
+    }
+
+    @Test
+    void invalidRulesInTheFeedAffectOnlyTheirRoute() {
+        declare("{}, {predicates: [FromNewerVersion]}, {pathPrefix: /a, filters: ['SetRequestHeader=A, #{1+1}']}");
+
+        assertThat(send("GET /a")).startsWith("HTTP/1.1 502");
+        assertThat(send("GET /b")).endsWith("node-1 GET /b");
+    }
+
+    @Test
+    void changesFiltersUnderLoadWithoutErrors() {
+        declare("{}");
+        node.setBehavior((request, response) -> {
+            boolean consistent = request.uri().equals(request.requestHeaders().get("X-Prefix", "") + "/load");
+            return response.status(consistent ? 200 : 409).send();
+        });
+        try (LoadGenerator load = new LoadGenerator(gateway, 8)) {
+            for (int i = 0; i < 20; i++) {
+                gateway.redeclare(TestSettings.withRoutes(
+                        "{filters: [PrefixPath=/N, 'SetRequestHeader=X-Prefix, /N', 'SetResponseHeader=A, N']}"
+                                .replace("N", "v" + i)));
+                load.awaitResponses(20);
+                assertThat(gateway.get("/load").headers().firstValue("A")).contains("v" + i);
+            }
+            assertThat(load.stop()).containsOnlyKeys("200");
+        }
+    }
+
+    @Test
+    void overridesRetriesAndFiltersOnceForAllAttempts() {
+        gateway.declare(
+                TestSettings.withRoutes("{filters: [StripPrefix]}, {pathPrefix: /once, retries: {maxAttempts: 1}}"),
+                List.of(node, other));
+        List<String> received = new CopyOnWriteArrayList<>();
+        List.of(node, other)
+                .forEach(each -> each.setBehavior((request, response) -> {
+                    received.add(request.uri());
+                    return response.status(503).send();
+                }));
+
+        gateway.get("/a/b/c");
+        gateway.get("/once");
+
+        assertThat(received).containsExactly("/b/c", "/b/c", "/once");
+    }
+
+    @Test
+    void overridesTimeoutsAndFiltersErrorResponses() {
+        declare("""
+                {retries: {requestTimeout: 50ms}, filters: ['SetResponseHeader=A, b']},
+                {pathPrefix: /stream, streamIdleTimeout: 50ms}""");
+        node.setBehavior(TestNode.hanging());
+        assertThat(send("GET /")).startsWith("HTTP/1.1 504").contains("A: b");
+
+        node.setBehavior(
+                (request, response) -> response.sendString(Mono.just("part").concatWith(Mono.never())));
+        assertThat(send("GET /stream")).doesNotEndWith("0\r\n\r\n");
+    }
+
+    @Test
+    void sendsFallbackOnlyIfNoNodeResponds() {
+        declare("{fallback: {body: später}, rateLimit: {requests: 3, per: 1h}}");
+        node.setBehavior(TestNode.status(503));
+        assertThat(gateway.get("/").body()).isEqualTo("status 503");
+
+        gateway.removeNode(node);
+        assertThat(gateway.post("/", "unread").body()).isEqualTo("später");
+        assertThat(send("HEAD /")).startsWith("HTTP/1.1 503").endsWith("\r\n\r\n");
+        assertThat(gateway.get("/").statusCode()).isEqualTo(429);
+    }
+
+    @Test
+    void cachesByClientUriAndRoute() {
+        gateway.declare(TestSettings.withCache(TestSettings.withRoutes("""
+                {}, {predicates: ['Path=/{id}', Header=X-Beta],
+                     filters: [SetPath=/, 'SetRequestHeader=A, {id}', 'AddResponseHeader=B, c']}"""), CacheSettings.DEFAULT), List.of(node));
+        node.setBehavior(
+                (request, response) -> echoing("A").apply(request, response.header("Cache-Control", "max-age=600")));
+
+        for (int round = 0; round < 2; round++) {
+            assertThat(send("GET /x")).endsWith("[]").doesNotContain("B: c");
+            assertThat(send("GET /x", "X-Beta: 1")).endsWith("[x]").containsOnlyOnce("B: c");
+            assertThat(send("GET /y", "X-Beta: 1")).endsWith("[y]");
+        }
+        assertThat(node.requestCount()).isEqualTo(3);
+
+        send("DELETE /x");
+        send("GET /x", "X-Beta: 1");
+        assertThat(node.requestCount()).isEqualTo(5);
+    }
+
+    @Test
+    void appliesCorsPolicyInPlaceOfTheNode() {
+        declare("""
+                {predicates: [Method=PUT],
+                 cors: {allowedOrigins: ['https://*.app.example'], allowedMethods: [PUT], allowCredentials: true}}""");
+        node.setBehavior((request, response) ->
+                response.header("Access-Control-Allow-Origin", "*").send());
+        String origin = "Origin: https://a.app.example";
+
+        assertThat(send("OPTIONS /", origin, "Access-Control-Request-Method: PUT"))
+                .startsWith("HTTP/1.1 200")
+                .contains("Allow-" + origin, "Allow-Methods: PUT", "Max-Age: 1800");
+        assertThat(send("PUT /", "Origin: https://other.example")).startsWith("HTTP/1.1 403");
+        assertThat(send("PUT /", "Origin: null")).startsWith("HTTP/1.1 403");
+        assertThat(node.requestCount()).isZero();
+
+        assertThat(send("PUT /", origin)).containsOnlyOnce("Allow-Origin").contains(origin, "Vary: Origin");
+        assertThat(send("PUT /", "Origin: http://shop.example")).startsWith("HTTP/1.1 200");
+        gateway.removeNode(node);
+        assertThat(send("PUT /", origin)).startsWith("HTTP/1.1 503").contains("Allow-" + origin);
+    }
+
+    private void declare(String routes) {
+        gateway.declare(TestSettings.withRoutes(routes), List.of(node));
+    }
+
+    private static TestNode.Behavior echoing(String header) {
+        return (request, response) -> response.sendString(
+                Mono.just(request.requestHeaders().getAll(header).toString()));
+    }
+
+    private String send(String methodAndTarget, String... headers) {
+        try (RawClient client = new RawClient(gateway)) {
+            client.send(RawClient.lines(methodAndTarget + " HTTP/1.1", "Host: shop.example", "Connection: close"));
+            Stream.of(headers).map(RawClient::lines).forEach(client::send);
+            return client.send("\r\n").readAll();
+        }
+    }
+}
