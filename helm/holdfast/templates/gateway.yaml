@@ -6,6 +6,9 @@
   "gateway" (list (dict "name" "traffic" "port" $values.service.port "targetPort" "traffic"))
   "control" (list (dict "name" $scheme "appProtocol" $scheme "port" $values.controlService.port "targetPort" "http"))
   "postgres" list }}
+{{- if $values.https.tlsSecret }}
+  {{- $_ := set $ports "gateway" (append $ports.gateway (dict "name" "traffic-https" "port" $values.https.port "targetPort" "traffic-https")) }}
+{{- end }}
 {{- range include "holdfast.listeners" . | fromYaml }}
   {{- $_ := set $ports "postgres" (append $ports.postgres (dict "name" (print "tcp-" .) "port" .)) }}
 {{- end }}

@@ -50,7 +50,7 @@ spec:
 {{- end }}
 
 {{- include "holdfast.networkPolicy" (dict "root" . "component" "gateway" "from" (append $services "test") "ports" (list "http")) }}
-    - ports: [{port: traffic}]
+    - ports: [{port: traffic}{{ if .Values.gateway.https.tlsSecret }}, {port: traffic-https}{{ end }}]
     {{- with $policy.controlFrom }}
     - ports: [{port: http}]
       from: {{ toJson . }}

@@ -79,7 +79,20 @@ holdfast:
   {{- end }}
 {{- end }}
 
+{{- define "holdfast.service.httpsConfig" -}}
+{{- if dig "https" "tlsSecret" "" .values }}
+holdfast:
+  gateway:
+    data-port: 8443
+    tls: {bundle: https, redirect-port: 8080}
+spring.ssl.bundle.pem.https:
+  reload-on-update: true
+  keystore: {certificate: "file:/etc/holdfast/https/tls.crt", private-key: "file:/etc/holdfast/https/tls.key"}
+{{- end }}
+{{- end }}
+
 {{- define "holdfast.service.pod" -}}
+{{- $httpsSecret := dig "https" "tlsSecret" "" .values }}
 {{- $values := .root.Values }}
 {{- $auth := include "holdfast.authSecret" .root }}
 {{- $delay := .values | dig "shutdownDelaySeconds" 3 | int }}
@@ -94,6 +107,9 @@ container:
     - {name: http, containerPort: {{ .port }}}
     {{- if eq .component "gateway" }}
     - {name: traffic, containerPort: 8080}
+    {{- end }}
+    {{- if $httpsSecret }}
+    - {name: traffic-https, containerPort: 8443}
     {{- end }}
   {{- include "holdfast.probes" (list .root "/actuator/health/readiness") | nindent 2 }}
   {{- /* The gateway waits by itself, and moves its clients' keep-alive connections to other pods meanwhile. */}}
@@ -147,9 +163,15 @@ container:
     - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAMESPACE, value: {{ quote $.root.Release.Namespace }}}
     {{- end }}
   volumeMounts:
+    {{- if $httpsSecret }}
+    - {name: holdfast-https, mountPath: /etc/holdfast/https, readOnly: true}
+    {{- end }}
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
 volumes:
+  {{- with $httpsSecret }}
+  - {name: holdfast-https, secret: {secretName: {{ quote . }}}}
+  {{- end }}
   - {name: data, emptyDir: {}}
   {{- include "holdfast.tokenVolume" . | nindent 2 }}
 {{- end }}
@@ -160,7 +182,8 @@ volumes:
 {{- $token := get (dict "gateway" "gateway" "region" "service" "failover" "service") $component }}
 {{- $_ := merge $service (dict "token" $token "extraTokens" $.Values.auth.tokens) }}
 {{- $credentials := include "holdfast.credentialsConfig" $service | fromYaml }}
-{{- $config := mustMergeOverwrite $credentials (include "holdfast.service.config" $service | fromYaml) ($values.config | default dict) }}
+{{- $https := include "holdfast.service.httpsConfig" $service | fromYaml }}
+{{- $config := mustMergeOverwrite $credentials $https (include "holdfast.service.config" $service | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $service (dict "config" $config "image" (print $component "-service") "template" "holdfast.service.pod") }}
 ---
 {{ include "holdfast.configMap" $service }}

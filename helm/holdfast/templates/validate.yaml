@@ -215,3 +215,14 @@
     {{- include "holdfast.validateLocality" (list $ (printf "%s.nodes[%d]" $key $index) (merge $node (pick $cluster "region" "zone"))) }}
   {{- end }}
 {{- end }}
+
+{{- if .Values.gateway.https.tlsSecret }}
+  {{- if .Values.ingress.traffic.enabled }}
+    {{- fail "gateway.https.tlsSecret must be empty with ingress.traffic.enabled, because every request of the Ingress would be redirected; set ingress.traffic.tlsSecret instead" }}
+  {{- end }}
+  {{- range include "holdfast.listeners" . | fromYaml }}
+    {{- if eq (int .) 8443 }}
+      {{- fail "gateway.https.tlsSecret needs port 8443, which a PostgreSQL listener uses; choose another port for the listener" }}
+    {{- end }}
+  {{- end }}
+{{- end }}

@@ -76,6 +76,26 @@ class HelmValuesIT {
         assertThat(result.errors().replace('/', '.')).contains(key);
     }
 
+    @Test
+    void servesHttpsBesideHttp() throws Exception {
+        String https = TEMPLATE + "--set gateway.https.tlsSecret=site-tls,networkPolicy.enabled=true";
+        assertThat(SHELL.run(https))
+                .contains(
+                        "secretName: site-tls",
+                        "redirect-port: 8080",
+                        "targetPort: traffic-https",
+                        "{port: traffic-https}");
+        assertThat(SHELL.attempt(https + ",ingress.traffic.enabled=true,ingress.traffic.hosts={a.example}")
+                        .errors())
+                .contains("set ingress.traffic.tlsSecret instead");
+    }
+
+    @Test
+    void acceptsBothNotationsOfRouteFilters() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + """
+                --set-json 'clusters.web.routes=[{"filters": ["PrefixPath=/a", {"name": "StripPrefix", "args": {"parts": 2}}]}]'""")).contains("PrefixPath=/a", "parts: 2");
+    }
+
     /** Helm 4.2.0 reads numbers as floats, and a plain template action prints this one as 1e+07. */
     @Test
     void rendersLargeNumbersAsIntegers() throws Exception {
