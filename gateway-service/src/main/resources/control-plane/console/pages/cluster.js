@@ -4,6 +4,7 @@ import { lineChart } from "../components/chart.js";
 import { failoverTable, phaseBar } from "../components/failovers.js";
 import { nodesCard } from "../components/node-table.js";
 import { primaryNotices, spareNotices } from "../components/notices.js";
+import { routesCard } from "../components/routes.js";
 import {
   card,
   empty,
@@ -45,6 +46,7 @@ export function clusterPage({ id, status, parameters }) {
     ${primary && card("Primary", primarySummary(cluster), actionButtons(primaryActions(cluster)))}
     ${isPostgres ? nothing : card("Traffic", trafficCharts(id))}
     ${nodesCard(cluster, parameters, isPostgres ? standbys(cluster) : undefined)}
+    ${isPostgres ? nothing : routesCard(id)}
     ${isPostgres && primary.phase === "STEADY" ? failureDomains(cluster) : nothing}
     ${isPostgres ? card("Replication and connections", databaseCharts(cluster)) : nothing}
     ${primary || spares ? recentFailovers(cluster) : nothing}

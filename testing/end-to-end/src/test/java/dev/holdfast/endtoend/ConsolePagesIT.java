@@ -27,7 +27,7 @@ class ConsolePagesIT {
             Map.entry("", "eu deploying (25%), us waiting"),
             Map.entry("clusters", "1 unhealthy"),
             Map.entry("clusters/orders", "Every acknowledged write is also on at least 1 of pg-2, pg-3."),
-            Map.entry("clusters/shop", "Mean latency"),
+            Map.entry("clusters/shop", "StripPrefix {\"parts\":\"1\"}"),
             Map.entry("alerts", "Every rule for node pg-3"),
             Map.entry("failovers", "no acknowledged write"),
             Map.entry("failovers/orders-failover-3", "Detect 1.5 s"),
