@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.gateway.accesslog.NonBlockingConsole;
 import dev.holdfast.gateway.control.ControlPlane;
 import dev.holdfast.gateway.settings.SpringCloudGatewayProperties;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
@@ -44,7 +45,8 @@ public final class GatewayServiceApplication {
         try {
             ConfigurableApplicationContext dataPlane = startPlane(shared, DataPlane.class, "data-plane", args);
             ConfigurableApplicationContext controlPlane = startPlane(shared, ControlPlane.class, "control-plane", args);
-            shared.getBean(ConnectionDrain.class).runOnClose(shared);
+            dataPlane.getBeanProvider(NonBlockingConsole.class).ifAvailable(NonBlockingConsole::install);
+shared.getBean(ConnectionDrain.class).runOnClose(shared);
             return new RunningGateway(shared, dataPlane, controlPlane);
         } catch (RuntimeException | Error e) {
             shared.close();

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.accesslog;
 
+import org.jspecify.annotations.Nullable;
 import dev.holdfast.gateway.settings.NanoClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -37,6 +38,12 @@ public class AccessLogConfiguration {
                     e);
         }
         return destination;
+    }
+
+    /** Absent if the access log has its own file. */
+    @Bean
+    @Nullable NonBlockingConsole nonBlockingConsole(AccessLogSettings settings, MeterRegistry meters) {
+        return settings.file() == null ? new NonBlockingConsole(meters) : null;
     }
 
     @Bean
