@@ -49,7 +49,6 @@ import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
-import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfiguration;
@@ -77,7 +76,12 @@ import reactor.netty.http.server.HttpServer;
     WebFluxAutoConfiguration.class,
     GatewayAutoConfiguration.class
 })
-@Import({RouteRulesConfiguration.class, StageConfiguration.class, AccessLogConfiguration.class, CompressionConfiguration.class})
+@Import({
+    RouteRulesConfiguration.class,
+    StageConfiguration.class,
+    AccessLogConfiguration.class,
+    CompressionConfiguration.class
+})
 public class DataPlane {
 
     private static final String HEADERS_FILTER_BEAN = "requestHeaders";

@@ -46,7 +46,7 @@ public final class GatewayServiceApplication {
             ConfigurableApplicationContext dataPlane = startPlane(shared, DataPlane.class, "data-plane", args);
             ConfigurableApplicationContext controlPlane = startPlane(shared, ControlPlane.class, "control-plane", args);
             dataPlane.getBeanProvider(NonBlockingConsole.class).ifAvailable(NonBlockingConsole::install);
-shared.getBean(ConnectionDrain.class).runOnClose(shared);
+            shared.getBean(ConnectionDrain.class).runOnClose(shared);
             return new RunningGateway(shared, dataPlane, controlPlane);
         } catch (RuntimeException | Error e) {
             shared.close();

@@ -76,7 +76,8 @@ class AccessLogIT {
     /** Returns the lines that precede a marker request, without quotation marks, and deletes the file. */
     private static List<String> takeLines() {
         exchange("GET /marker HTTP/1.1\r\n\r\n");
-        List<String> lines = await().until(AccessLogIT::read, all -> all.toString().contains("/marker"));
+        List<String> lines =
+                await().until(AccessLogIT::read, all -> all.toString().contains("/marker"));
         assertThat(file.toFile().delete()).isTrue();
         return lines.stream()
                 .filter(line -> !line.contains("/marker"))
@@ -113,8 +114,10 @@ class AccessLogIT {
                 .header("traceparent", "00-" + trace + "-0123456789abcdef-01"));
 
         assertThat(line().replaceAll("Ms:[0-9.]+", "Ms:N").replaceFirst("time:2[^,]+Z", "time:T"))
-                .isEqualTo("{log:access,time:T,client:192.0.2.7,method:GET,host:" + response.uri().getAuthority()
-                        + ",path:/cart,protocol:HTTP/1.1,status:200,bytes:" + response.body().length()
+                .isEqualTo("{log:access,time:T,client:192.0.2.7,method:GET,host:"
+                        + response.uri().getAuthority()
+                        + ",path:/cart,protocol:HTTP/1.1,status:200,bytes:"
+                        + response.body().length()
                         + ",route:*/,cluster:shop,node:node-1,attempts:1,nodeMs:N,firstByteMs:N,durationMs:N,traceId:"
                         + trace + "}");
     }
@@ -125,7 +128,9 @@ class AccessLogIT {
         node.setBehavior(TestNode.status(503));
         gateway.get("/");
         gateway.get("/");
-        assertThat(lines(2)).allMatch(line -> line.contains("node:node-2")).anyMatch(line -> line.contains("attempts:2"));
+        assertThat(lines(2))
+                .allMatch(line -> line.contains("node:node-2"))
+                .anyMatch(line -> line.contains("attempts:2"));
     }
 
     @Test
@@ -150,7 +155,8 @@ class AccessLogIT {
                 TestSettings.withLongTimeouts(false),
                 Optional.of(CacheSettings.DEFAULT),
                 Optional.of(new MirrorSettings(next, 100))));
-        node.setBehavior((request, response) -> response.header("Cache-Control", "max-age=60").sendString(Mono.just("page")));
+        node.setBehavior((request, response) ->
+                response.header("Cache-Control", "max-age=60").sendString(Mono.just("page")));
         gateway.get("/");
         await().until(() -> other.requestCount() == 1);
         assertThat(line()).contains("cluster:shop,node:node-1,attempts:1");
@@ -179,10 +185,18 @@ class AccessLogIT {
 
     @Test
     void logsWebSocketWhenItCloses() {
-        node.setBehavior((request, response) -> response.sendWebsocket((in, out) -> out.sendString(Mono.just("hello")).neverComplete()));
+        node.setBehavior((request, response) -> response.sendWebsocket(
+                (in, out) -> out.sendString(Mono.just("hello")).neverComplete()));
         try (RawClient client = new RawClient(gateway)) {
-            client.send(RawClient.lines("GET / HTTP/1.1", "Host: shop", "Connection: upgrade", "Upgrade: websocket",
-                    "Sec-WebSocket-Version: 13", "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==", "")).readUntil("hello");
+            client.send(RawClient.lines(
+                            "GET / HTTP/1.1",
+                            "Host: shop",
+                            "Connection: upgrade",
+                            "Upgrade: websocket",
+                            "Sec-WebSocket-Version: 13",
+                            "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==",
+                            ""))
+                    .readUntil("hello");
             assertThat(takeLines()).isEmpty();
         }
         assertThat(line()).contains("status:101,bytes:7", "node:node-1").doesNotContain("aborted");
@@ -190,8 +204,11 @@ class AccessLogIT {
 
     @Test
     void logsFinalStatusAfterContinue() {
-        node.setBehavior((request, response) -> request.receive().then(Mono.defer(() -> response.status(201).send())));
-        gateway.send(HttpRequest.newBuilder(gateway.url("/")).expectContinue(true).POST(HttpRequest.BodyPublishers.ofString("x")));
+        node.setBehavior((request, response) ->
+                request.receive().then(Mono.defer(() -> response.status(201).send())));
+        gateway.send(HttpRequest.newBuilder(gateway.url("/"))
+                .expectContinue(true)
+                .POST(HttpRequest.BodyPublishers.ofString("x")));
         assertThat(line()).contains("status:201");
     }
 
@@ -213,7 +230,9 @@ class AccessLogIT {
     void logsHttp2Streams() {
         try (RawHttp2Client client = new RawHttp2Client(gateway)) {
             client.send(RawHttp2Client.get("shop", "/a"));
-            assertThat(line()).contains("host:shop,path:/a,protocol:HTTP/2.0,status:200,bytes:13", "node:node-1").doesNotContain("aborted");
+            assertThat(line())
+                    .contains("host:shop,path:/a,protocol:HTTP/2.0,status:200,bytes:13", "node:node-1")
+                    .doesNotContain("aborted");
             node.setBehavior((request, response) -> response.sendString(Flux.just("two ", "chunks")));
             client.send(RawHttp2Client.get("shop", "/"));
             assertThat(line()).contains("status:200,bytes:10");

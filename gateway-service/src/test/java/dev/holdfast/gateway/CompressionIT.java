@@ -25,7 +25,9 @@ import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
 @ParameterizedClass
-@EnumSource(value = HttpProtocol.class, names = {"HTTP11", "H2C"})
+@EnumSource(
+        value = HttpProtocol.class,
+        names = {"HTTP11", "H2C"})
 class CompressionIT {
 
     private static final String PAGE = "compressible ".repeat(300);
@@ -49,7 +51,9 @@ class CompressionIT {
     }
 
     CompressionIT(HttpProtocol protocol) {
-        client = HttpClient.create(pool).protocol(protocol).baseUrl(shared.get().url("").toString());
+        client = HttpClient.create(pool)
+                .protocol(protocol)
+                .baseUrl(shared.get().url("").toString());
     }
 
     @BeforeEach
@@ -107,7 +111,9 @@ class CompressionIT {
     }
 
     private static void assertUnchanged(Received received, String body) {
-        assertThat(received.header("Content-Encoding")).as("%s", received.headers()).doesNotContain("gzip");
+        assertThat(received.header("Content-Encoding"))
+                .as("%s", received.headers())
+                .doesNotContain("gzip");
         assertThat(received.header("ETag")).containsExactly("\"1\"");
         assertThat(received.body()).isEqualTo(body);
     }
@@ -187,15 +193,32 @@ class CompressionIT {
     @Test
     void deliversChunksOfUnfinishedStream() {
         node.respondWith(RawClient.lines("HTTP/1.1 200 OK", HTML, "Transfer-Encoding: chunked", "", "5", "first"));
-        assertThat(client.compress(true).get().uri("/").responseContent().asString().blockFirst(TIMEOUT)).isEqualTo("first");
+        assertThat(client.compress(true)
+                        .get()
+                        .uri("/")
+                        .responseContent()
+                        .asString()
+                        .blockFirst(TIMEOUT))
+                .isEqualTo("first");
     }
 
     @Test
     void forwardsEarlyHintsAndTrailersOverHttp1() {
-        node.respondWith(RawClient.lines("HTTP/1.1 103 Early Hints", "", "HTTP/1.1 200 OK", HTML,
-                "Transfer-Encoding: chunked", "", "4", "page", "0", "x-cost: 7", ""));
+        node.respondWith(RawClient.lines(
+                "HTTP/1.1 103 Early Hints",
+                "",
+                "HTTP/1.1 200 OK",
+                HTML,
+                "Transfer-Encoding: chunked",
+                "",
+                "4",
+                "page",
+                "0",
+                "x-cost: 7",
+                ""));
         try (RawClient raw = new RawClient(shared.get())) {
-            raw.send(RawClient.lines("GET / HTTP/1.1", "Host: shop", "Accept-Encoding: gzip", "").repeat(2));
+            raw.send(RawClient.lines("GET / HTTP/1.1", "Host: shop", "Accept-Encoding: gzip", "")
+                    .repeat(2));
             for (int i = 0; i < 2; i++) {
                 assertThat(raw.readHead()).startsWith("HTTP/1.1 103").doesNotContain("gzip");
                 assertThat(raw.readHead()).startsWith("HTTP/1.1 200").contains("gzip");
@@ -207,7 +230,8 @@ class CompressionIT {
     @Test
     void leavesUpgradedConnectionUnchanged() {
         String upgrade = RawClient.lines("Connection: upgrade", "Upgrade: websocket", "");
-        node.respondWith(RawClient.lines("HTTP/1.1 101 Switching Protocols", HTML, "Sec-WebSocket-Accept: any") + upgrade + "frame");
+        node.respondWith(RawClient.lines("HTTP/1.1 101 Switching Protocols", HTML, "Sec-WebSocket-Accept: any")
+                + upgrade + "frame");
         try (RawClient raw = new RawClient(shared.get())) {
             raw.send(RawClient.lines("GET / HTTP/1.1", "Host: shop", "Accept-Encoding: gzip") + upgrade);
             assertThat(raw.readUntil("frame")).startsWith("HTTP/1.1 101").doesNotContain("gzip");

@@ -191,7 +191,8 @@ class TlsIT {
                     .startsWith("HTTP/1.1 308 ")
                     .containsIgnoringCase("location: https://shop.example/a?b=c\r\n");
         }
-        await().untilAsserted(() -> assertThat(keys.resolve("access.log")).content().contains("\"status\":308"));
+        await().untilAsserted(
+                        () -> assertThat(keys.resolve("access.log")).content().contains("\"status\":308"));
         assertThat(node.requests()).isEmpty();
     }
 }

@@ -38,8 +38,8 @@ final class AccessLog implements NettyServerCustomizer {
     @Override
     public HttpServer apply(HttpServer server) {
         return server.childObserve(this::onStateChange)
-                .doOnChannelInit((observer, channel, remote) ->
-                        channel.pipeline().addFirst(new MalformedRequestListener()));
+                .doOnChannelInit(
+                        (observer, channel, remote) -> channel.pipeline().addFirst(new MalformedRequestListener()));
     }
 
     private void onStateChange(Connection connection, ConnectionObserver.State state) {
@@ -59,7 +59,8 @@ final class AccessLog implements NettyServerCustomizer {
         entry.recordRequest(new RequestSummary(
                 request.method().name(), headers.get(HttpHeaderNames.HOST), request.uri(), request.protocol()));
         entry.recordTrace(headers.get("traceparent"));
-        ResponseRecorder.install(channel, writer, nanoClock).begin(entry, request.method().equals(HttpMethod.HEAD));
+        ResponseRecorder.install(channel, writer, nanoClock)
+                .begin(entry, request.method().equals(HttpMethod.HEAD));
     }
 
     private void logMalformed(Channel channel, RequestSummary request, HttpResponseStatus status) {

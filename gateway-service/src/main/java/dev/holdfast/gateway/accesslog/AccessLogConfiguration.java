@@ -1,12 +1,12 @@
 package dev.holdfast.gateway.accesslog;
 
-import org.jspecify.annotations.Nullable;
 import dev.holdfast.gateway.settings.NanoClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -42,7 +42,8 @@ public class AccessLogConfiguration {
 
     /** Absent if the access log has its own file. */
     @Bean
-    @Nullable NonBlockingConsole nonBlockingConsole(AccessLogSettings settings, MeterRegistry meters) {
+    @Nullable
+    NonBlockingConsole nonBlockingConsole(AccessLogSettings settings, MeterRegistry meters) {
         return settings.file() == null ? new NonBlockingConsole(meters) : null;
     }
 

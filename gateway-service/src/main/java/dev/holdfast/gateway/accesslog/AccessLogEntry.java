@@ -124,7 +124,9 @@ public final class AccessLogEntry {
     }
 
     private static @Nullable String truncate(@Nullable CharSequence value, int max) {
-        return value == null ? null : value.subSequence(0, Math.min(value.length(), max)).toString();
+        return value == null
+                ? null
+                : value.subSequence(0, Math.min(value.length(), max)).toString();
     }
 
     void writeTo(JsonGenerator json) {

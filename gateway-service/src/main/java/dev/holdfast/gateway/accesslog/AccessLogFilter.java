@@ -39,7 +39,8 @@ final class AccessLogFilter implements WebFilter, Ordered {
         }
         ProblemException problem = ProblemResponseHandler.toProblem(error);
         // Within a response, an unclassified error is a failed connection, which is logged as aborted.
-        if (problem.code() != ProblemCode.INTERNAL_ERROR || !exchange.getResponse().isCommitted()) {
+        if (problem.code() != ProblemCode.INTERNAL_ERROR
+                || !exchange.getResponse().isCommitted()) {
             entry.recordProblem(problem.code());
         }
     }

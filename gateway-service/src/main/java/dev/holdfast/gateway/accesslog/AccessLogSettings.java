@@ -12,4 +12,5 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param file the file to append to instead of standard output; rotated at 100 MiB, and four rotated files are kept
  */
 @ConfigurationProperties("holdfast.gateway.access-log")
-public record AccessLogSettings(@DefaultValue("false") boolean enabled, @Nullable Path file) {}
+public record AccessLogSettings(
+        @DefaultValue("false") boolean enabled, @Nullable Path file) {}

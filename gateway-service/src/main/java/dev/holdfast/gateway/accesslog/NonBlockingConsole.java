@@ -1,11 +1,11 @@
 package dev.holdfast.gateway.accesslog;
 
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
 import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -20,7 +20,8 @@ public final class NonBlockingConsole {
 
     NonBlockingConsole(MeterRegistry meters) {
         this.dropped = Counter.builder("holdfast.gateway.application.log.dropped")
-                .description("Application log lines dropped because standard output, shared with the access log, was too slow")
+                .description(
+                        "Application log lines dropped because standard output, shared with the access log, was too slow")
                 .register(meters);
     }
 
@@ -35,7 +36,7 @@ public final class NonBlockingConsole {
             return; // The user has replaced the logging configuration.
         }
         AsyncAppender async = new AsyncAppender() {
-            /** Called only when the queue is full. */
+            // Called only when the queue is full.
             @Override
             protected boolean isDiscardable(ILoggingEvent event) {
                 dropped.increment();

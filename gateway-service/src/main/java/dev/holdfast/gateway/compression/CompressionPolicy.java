@@ -34,7 +34,9 @@ final class CompressionPolicy {
     private final long minBytes;
 
     CompressionPolicy(Compression settings) {
-        this.types = Stream.of(settings.getMimeTypes()).map(MimeTypeUtils::parseMimeType).toList();
+        this.types = Stream.of(settings.getMimeTypes())
+                .map(MimeTypeUtils::parseMimeType)
+                .toList();
         String[] agents = settings.getExcludedUserAgents();
         this.excludedUserAgents = agents == null ? List.of() : List.of(agents);
         this.minBytes = settings.getMinResponseSize().toBytes();
@@ -75,7 +77,9 @@ final class CompressionPolicy {
 
     private boolean isCompressible(HttpHeaders headers) {
         String contentType = headers.get(HttpHeaderNames.CONTENT_TYPE);
-        if (contentType == null || forbidsTransform(headers) || EXCLUDING_HEADERS.stream().anyMatch(headers::contains)) {
+        if (contentType == null
+                || forbidsTransform(headers)
+                || EXCLUDING_HEADERS.stream().anyMatch(headers::contains)) {
             return false;
         }
         try {
@@ -94,8 +98,11 @@ final class CompressionPolicy {
         return !request.method().equals(HttpMethod.HEAD)
                 && !request.version().equals(HttpVersion.HTTP_1_0)
                 && !forbidsTransform(headers)
-                && ACCEPTS_GZIP.matcher(headers.get(HttpHeaderNames.ACCEPT_ENCODING, "")).find()
-                && excludedUserAgents.stream().noneMatch(agent -> headers.contains(HttpHeaderNames.USER_AGENT, agent, true));
+                && ACCEPTS_GZIP
+                        .matcher(headers.get(HttpHeaderNames.ACCEPT_ENCODING, ""))
+                        .find()
+                && excludedUserAgents.stream()
+                        .noneMatch(agent -> headers.contains(HttpHeaderNames.USER_AGENT, agent, true));
     }
 
     private static boolean forbidsTransform(HttpHeaders headers) {

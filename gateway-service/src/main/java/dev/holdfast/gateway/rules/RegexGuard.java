@@ -1,16 +1,15 @@
 package dev.holdfast.gateway.rules;
 
-import java.util.Optional;
 import dev.holdfast.api.route.PathPatterns;
 import dev.holdfast.api.route.RuleType;
 import dev.holdfast.model.traffic.RouteRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.server.PathContainer;

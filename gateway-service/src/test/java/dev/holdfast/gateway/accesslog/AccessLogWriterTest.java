@@ -90,7 +90,10 @@ class AccessLogWriterTest {
             writer.add(entry(path));
         }
         assertThat(output.toString(UTF_8)).hasLineCount(1);
-        assertThat(HoldfastJson.jsonMapper().readTree(output.toByteArray()).path("path").asString())
+        assertThat(HoldfastJson.jsonMapper()
+                        .readTree(output.toByteArray())
+                        .path("path")
+                        .asString())
                 .isEqualTo(path.substring(0, 1024));
     }
 

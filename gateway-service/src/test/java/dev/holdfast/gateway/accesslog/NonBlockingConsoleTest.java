@@ -1,17 +1,18 @@
 package dev.holdfast.gateway.accesslog;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.AppenderBase;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class NonBlockingConsoleTest {
@@ -43,7 +44,8 @@ class NonBlockingConsoleTest {
         }
         readable.complete(true);
 
-        int dropped = (int) meters.counter("holdfast.gateway.application.log.dropped").count();
+        int dropped =
+                (int) meters.counter("holdfast.gateway.application.log.dropped").count();
         assertThat(dropped).isPositive();
         await().until(() -> written.get() + dropped == lines);
         logging.stop();
