@@ -182,7 +182,7 @@ ClusterDeclaration:
     Redundancy model. Defaults to `N_PLUS_ONE` with `spares`, `ACTIVE_PASSIVE` with `postgresql` or `webhook`, otherwise
     `ACTIVE_ACTIVE`.
   routes: HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests.
-  protocol: Protocol from the gateways to the nodes. gRPC requires `H2C`. Defaults to `HTTP1`.
+  protocol: Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`.
   check: Health check. Defaults to a `POSTGRESQL` check for PostgreSQL clusters, otherwise an `HTTP` check.
   balancing: Load balancing settings.
   retries: Retry, hedging and timeout settings.
@@ -936,6 +936,7 @@ NodeParametersRejectedParameters:
   reason: Error reported by PostgreSQL.
 
 NodeTls:
+  clientBundle: Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none.
   serverName: Name used for SNI and certificate verification. Defaults to the host of the address.
   verify: Whether to verify the certificate chain and name. Defaults to `true`.
   ca: Trusted CA certificates in PEM format. Defaults to the JVM's trust store.

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.accesslog.AccessLogConfiguration;
 import dev.holdfast.gateway.activity.GatewayMeters;
@@ -231,8 +232,7 @@ public class DataPlane {
     }
 
     @Bean
-    ProtocolClients protocolClients(ConnectionPool pool, GatewaySettings settings) {
-        return new ProtocolClients(pool, settings.upstream().connectTimeout());
+    ProtocolClients protocolClients(ConnectionPool pool, GatewaySettings settings, ClientBundles bundles) { return new ProtocolClients(pool, settings.upstream().connectTimeout(), bundles);
     }
 
     /** Prevents Spring Cloud Gateway from creating its own client and pool, for filters that no request reaches. */

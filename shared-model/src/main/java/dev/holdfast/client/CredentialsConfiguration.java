@@ -1,5 +1,6 @@
 package dev.holdfast.client;
 
+import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.tls.InternalTls;
@@ -41,7 +42,10 @@ public class CredentialsConfiguration {
     }
 
     @Bean
-    Credentials credentials(
+ClientBundles clientBundles(ObjectProvider<SslBundles> bundles) { return bundles.stream().findFirst().map(ClientBundles::new).orElse(ClientBundles.NONE); }
+
+@Bean
+Credentials credentials(
             TokenDirectory tokens,
             InternalTlsSettings settings,
             ObjectProvider<SslBundles> bundles,

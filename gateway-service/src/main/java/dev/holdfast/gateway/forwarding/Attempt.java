@@ -84,7 +84,7 @@ final class Attempt implements ResponseHandler.Listener {
 
     /** Returns the node's scheme, host and port. */
     String origin() {
-        return (request.protocol() == NodeProtocol.HTTPS ? "https://" : "http://") + target().address();
+        return (request.protocol().usesTls() ? "https://" : "http://") + target().address();
     }
 
     SelectedNode node() {
@@ -206,7 +206,7 @@ final class Attempt implements ResponseHandler.Listener {
             return;
         }
         ServerWebExchange exchange = request.exchange();
-        boolean rpc = request.protocol() == NodeProtocol.H2C && request.isMainRequest();
+        boolean rpc = request.protocol().isHttp2() && request.isMainRequest();
         exchange.getAttributes().put(CLIENT_RESPONSE_ATTR, received.head());
         // Without a body to write, the headers also end the client's response.
         if (tunnel == null && !(rpc && isTrailersOnly(received.head()))) {

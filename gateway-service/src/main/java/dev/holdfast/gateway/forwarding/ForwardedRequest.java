@@ -126,7 +126,7 @@ public final class ForwardedRequest {
         this.upgrade = subrequest == null && !hasBody && isUpgrade(received.version(), headers);
         this.privateConnections = PrivateConnections.of(channel, headers);
         Duration deadline =
-                GrpcTimeout.parse(protocol() == NodeProtocol.H2C ? headers.getFirst(GrpcTimeout.HEADER) : null);
+                GrpcTimeout.parse(protocol().isHttp2() ? headers.getFirst(GrpcTimeout.HEADER) : null);
         this.grpcTimeout = deadline.compareTo(limits.streamIdleTimeout()) < 0 ? deadline : limits.streamIdleTimeout();
     }
 

@@ -221,7 +221,7 @@ public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequ
         return error instanceof IOException
                 && attempt.isOnReusedConnection()
                 && request.isRetryable()
-                && request.protocol() != NodeProtocol.H2C;
+                && !request.protocol().isHttp2();
     }
 
     /** Detects that the pool acquired a closed connection twice in a row. Connect errors are subclasses. */

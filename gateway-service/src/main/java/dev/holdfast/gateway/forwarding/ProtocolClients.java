@@ -1,7 +1,15 @@
 package dev.holdfast.gateway.forwarding;
 
+import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import io.netty.handler.ssl.SslContext;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import reactor.netty.http.Http2SslContextSpec;
+import reactor.netty.http.Http11SslContextSpec;
+import dev.holdfast.tls.ClientBundles.ResolvedTls;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.NodeTls;
@@ -30,7 +38,10 @@ public final class ProtocolClients {
 
     private final Clients http1;
     private final Clients http2;
-    private final LoadingCache<NodeTls, Clients> https;
+    private final ClientBundles bundles;
+private final LoadingCache<TlsKey, Clients> secure;
+
+private record TlsKey(ResolvedTls tls, boolean http2) {}
 
     /** The clients for one protocol. They differ in the connections that they use; see {@link ConnectionPool}. */
     record Clients(HttpClient forRetryable, HttpClient forNonRetryable, HttpClient unpooled) {
@@ -41,52 +52,59 @@ public final class ProtocolClients {
     }
 
     /** @param handshakeTimeout timeout of the TLS handshake with a node */
-    public ProtocolClients(ConnectionPool pool, Duration handshakeTimeout) {
+    public ProtocolClients(ConnectionPool pool, Duration handshakeTimeout, ClientBundles bundles) {
+this.bundles = bundles;
         this.pool = pool;
         this.http1 = new Clients(pool.retryableClient(), pool.forNonRetryable(), pool.unpooledClient());
         // No client opens a connection per stream, so a recently used connection has to suffice.
         HttpClient recentlyUsed = pool.forNonRetryable().protocol(HttpProtocol.H2C);
         this.http2 = new Clients(pool.retryableClient().protocol(HttpProtocol.H2C), recentlyUsed, recentlyUsed);
-        this.https = Caffeine.newBuilder()
+        this.secure = Caffeine.newBuilder()
                 .maximumSize(MAX_TLS_CONFIGURATIONS)
                 .executor(Runnable::run)
-                .build(tls -> tlsClients(tls, handshakeTimeout));
+                .build(key -> newTlsClients(key, handshakeTimeout));
     }
 
-    /** Returns the clients for a cluster with these settings. */
-    Clients of(ClusterSettings settings) {
-        return switch (settings.protocol()) {
-            case HTTP1 -> http1;
-            case HTTPS -> https.get(settings.tls().orElse(NodeTls.DEFAULT));
-            case H2C -> http2;
-        };
-    }
+    /**
+     * Returns the clients for a cluster with these settings.
+     *
+     * @throws ProblemException if this gateway lacks the cluster's client certificate
+     */
+Clients of(ClusterSettings settings) { return of(settings, settings.protocol().isHttp2()); }
+
+private Clients of(ClusterSettings settings, boolean useHttp2) {
+if (!settings.protocol().usesTls()) { return useHttp2 ? http2 : http1; }
+try { return secure.get(new TlsKey(bundles.resolve(settings.tls().orElse(NodeTls.DEFAULT)), useHttp2)); }
+catch (NoSuchSslBundleException e) { throw new ProblemException(ProblemCode.BAD_GATEWAY, "The cluster's " + e.getMessage() + "."); }
+}
 
     /** Returns the client for upgrade requests, which always use a new HTTP/1.1 connection. */
     HttpClient forUpgrades(ClusterSettings settings) {
-        return (settings.protocol() == NodeProtocol.H2C ? http1 : of(settings)).unpooled();
+        return of(settings, false).unpooled();
     }
 
     /** Returns a client that uses only the given private connections. */
     HttpClient forPrivate(ClusterSettings settings, PrivateConnections privateConnections) {
-        HttpClient client = pool.pooledClient(privateConnections.pool());
-        return switch (settings.protocol()) {
-            case HTTP1 -> client;
-            case HTTPS ->
-                client.secure(Objects.requireNonNull(
-                        of(settings).unpooled().configuration().sslProvider()));
-            case H2C -> client.protocol(HttpProtocol.H2C);
-        };
-    }
+var shared = of(settings).unpooled().configuration();
+HttpClient client = pool.pooledClient(privateConnections.pool()).protocol(shared.protocols());
+SslProvider tls = shared.sslProvider();
+return tls == null ? client : client.secure(tls);
+}
 
-    private Clients tlsClients(NodeTls tls, Duration handshakeTimeout) throws SSLException {
-        SslContextBuilder context = SslContextBuilder.forClient();
-        tls.ca().ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(StandardCharsets.UTF_8))));
-        if (!tls.verify()) {
-            context.trustManager(InsecureTrustManagerFactory.INSTANCE);
-        }
+private static SslContext newContext(TlsKey key) throws SSLException {
+NodeTls tls = key.tls().settings();
+SslProvider.GenericSslContextSpec<SslContextBuilder> spec = key.http2() ? Http2SslContextSpec.forClient() : Http11SslContextSpec.forClient();
+return spec.configure(context -> {
+key.tls().keys().ifPresent(context::keyManager);
+tls.ca().ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(StandardCharsets.UTF_8))));
+if (!tls.verify()) { context.trustManager(InsecureTrustManagerFactory.INSTANCE); }
+}).sslContext();
+}
+
+private Clients newTlsClients(TlsKey key, Duration handshakeTimeout) throws SSLException {
+NodeTls tls = key.tls().settings();
         SslProvider provider = SslProvider.builder()
-                .sslContext(context.build())
+                .sslContext(newContext(key))
                 .handshakeTimeout(handshakeTimeout)
                 .handlerConfigurator(handler -> {
                     SSLParameters parameters = handler.engine().getSSLParameters();
@@ -95,6 +113,6 @@ public final class ProtocolClients {
                     handler.engine().setSSLParameters(parameters);
                 })
                 .build();
-        return http1.with(client -> client.secure(provider));
+        return key.http2() ? http2.with(client -> client.protocol(HttpProtocol.H2).secure(provider)) : http1.with(client -> client.secure(provider));
     }
 }

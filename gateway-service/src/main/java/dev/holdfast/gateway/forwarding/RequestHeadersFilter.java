@@ -69,7 +69,7 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
         // NodeClient adds it again if it waits for the node.
         upstream.remove(HttpHeaders.EXPECT);
         upstream.remove(ExplainHeadersFilter.REQUEST_HEADER);
-        if (forwarded.protocol() == NodeProtocol.H2C) {
+        if (forwarded.protocol().isHttp2()) {
             // gRPC servers require this header, and the gateway does accept trailers.
             upstream.set(HttpHeaders.TE, "trailers");
         }

@@ -152,7 +152,7 @@ public final class GlobalGatewayStateMapper {
     private static NodeProtocol gatewayProtocol(NodeProtocol nodes) {
         return switch (nodes) {
             case HTTP1, HTTPS -> NodeProtocol.HTTP1;
-            case H2C -> NodeProtocol.H2C;
+            case H2C, H2 -> NodeProtocol.H2C;
         };
     }
 

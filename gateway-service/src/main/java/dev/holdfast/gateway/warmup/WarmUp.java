@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.warmup;
 
+import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
@@ -162,7 +163,7 @@ public final class WarmUp implements SmartLifecycle {
         NodeStatsRegistry nodes = new NodeStatsRegistry(table, outlierDetector, node -> 0);
         GatewayMeters meters = new GatewayMeters(new SimpleMeterRegistry());
         AttemptRecorder recorder = new AttemptRecorder(table, outlierDetector, hints, meters, clock, nanoClock);
-        ProtocolClients clients = new ProtocolClients(pool, settings.upstream().connectTimeout());
+        ProtocolClients clients = new ProtocolClients(pool, settings.upstream().connectTimeout(), ClientBundles.NONE);
         NodeClient client = new NodeClient(clients, new RequestHeadersFilter(settings.parseTrustedProxies()));
         NodeProbes probes = new NodeProbes(clients, nanoClock);
         FilteringWebHandler filters = new FilteringWebHandler(

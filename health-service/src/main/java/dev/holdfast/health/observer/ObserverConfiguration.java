@@ -1,5 +1,6 @@
 package dev.holdfast.health.observer;
 
+import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.health.probe.NettyProber;
 import dev.holdfast.health.probe.Prober;
 import dev.holdfast.platform.signal.SignalSource;
@@ -60,9 +61,8 @@ class ObserverConfiguration {
     }
 
     @Bean
-    NettyProber prober(LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker) {
-        return new NettyProber(
-                probeLoops, checkLoop, System::nanoTime, Clock.systemUTC(), heartbeatTracker::latestNodeHeartbeats);
+    NettyProber prober(LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker, ClientBundles bundles) { return new NettyProber(
+                probeLoops, checkLoop, System::nanoTime, Clock.systemUTC(), heartbeatTracker::latestNodeHeartbeats, bundles);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.model.check.GrpcCheck;
@@ -40,9 +41,9 @@ final class GrpcProbe implements ProtocolProbe {
     private final HttpClient plain;
     private final TlsClients<HttpClient> secure;
 
-    GrpcProbe(HttpClient base) {
+    GrpcProbe(HttpClient base, ClientBundles bundles) {
         plain = base.protocol(HttpProtocol.H2C);
-        secure = new TlsClients<>(base.protocol(HttpProtocol.H2)::secure, Http2SslContextSpec::forClient);
+        secure = new TlsClients<>(base.protocol(HttpProtocol.H2)::secure, Http2SslContextSpec::forClient, bundles);
     }
 
     @Override

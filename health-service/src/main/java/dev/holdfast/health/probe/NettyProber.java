@@ -1,5 +1,8 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.tls.ClientBundles.ResolvedTls;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
@@ -52,7 +55,7 @@ public final class NettyProber implements Prober {
             Scheduler timers,
             LongSupplier nanoClock,
             InstantSource clock,
-            Supplier<Map<NodeId, Heartbeat>> heartbeats) {
+            Supplier<Map<NodeId, Heartbeat>> heartbeats, ClientBundles bundles) {
         this.nanoClock = nanoClock;
         this.clock = clock;
         this.timers = timers;
@@ -64,11 +67,11 @@ public final class NettyProber implements Prober {
                 .httpResponseDecoder(decoder -> decoder.maxHeaderSize(HEADER_LIMIT))
                 .headers(headers ->
                         headers.set("User-Agent", "holdfast-health-check").set("Accept", "*/*"));
-        SocketConnector connector = new SocketConnector(loops);
+        SocketConnector connector = new SocketConnector(loops, bundles);
         this.http = new HttpProbe(connector, ConnectionPool.withSystemLimit());
         this.tcp = new TcpProbe(connector);
         this.postgres = new SqlProbe(new PostgresProbe(connector), timers);
-        this.grpc = new GrpcProbe(requests);
+        this.grpc = new GrpcProbe(requests, bundles);
         this.redis = new RedisProbe(connector);
         this.dns = new DnsProbe(loops);
         this.heartbeat = new HeartbeatProbe(heartbeats, nanoClock);
@@ -104,8 +107,7 @@ public final class NettyProber implements Prober {
         return Mono.defer(() -> {
             long started = nanoClock.getAsLong();
             ConnectionState state = new ConnectionState(newConnection);
-            return probeFor(check.type())
-                    .execute(target, state)
+            return Mono.defer(() -> probeFor(check.type()).execute(target, state))
                     .timeout(check.timeout(), timers)
                     .onErrorResume(failure -> Mono.just(classify(failure, check, state)))
                     .map(output -> {
@@ -164,7 +166,7 @@ public final class NettyProber implements Prober {
             case ConnectException _, PortUnreachableException _ ->
                 new ProbeOutput(ProbeOutcome.REFUSED, "connection refused");
             case UnknownHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "the host name does not resolve");
-            case SSLException tls -> ProbeOutput.unexpected("TLS failed: " + tls.getMessage());
+            case SSLException _, NoSuchSslBundleException _ -> ProbeOutput.unexpected("TLS failed: " + failure.getMessage());
             // The decoder throws one of these two for data that is not HTTP.
             case DecoderException _, IllegalArgumentException _ ->
                 ProbeOutput.unexpected("malformed response: " + failure.getMessage());

@@ -1,5 +1,6 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.model.check.HealthCheck;
@@ -34,15 +35,14 @@ final class SocketConnector {
     private final TcpClient plain;
     private final TlsClients<TcpClient> secure;
 
-    SocketConnector(LoopResources loops) {
-        this(loops, TcpClient.newConnection().resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)));
+    SocketConnector(LoopResources loops, ClientBundles bundles) { this(loops, bundles, TcpClient.newConnection().resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)));
     }
 
     /** @param client supplies the name resolver */
-    SocketConnector(LoopResources loops, TcpClient client) {
+    SocketConnector(LoopResources loops, ClientBundles bundles, TcpClient client) {
         plain = client.runOn(loops, NATIVE);
 
-        secure = new TlsClients<>(plain.runOn(sharedLoops(loops), NATIVE)::secure, TcpSslContextSpec::forClient);
+        secure = new TlsClients<>(plain.runOn(sharedLoops(loops), NATIVE)::secure, TcpSslContextSpec::forClient, bundles);
     }
 
     /**

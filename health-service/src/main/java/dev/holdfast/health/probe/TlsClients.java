@@ -1,7 +1,10 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.holdfast.tls.ClientBundles.ResolvedTls;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.traffic.NodeTls;
 import io.netty.buffer.ByteBufAllocator;
@@ -38,11 +41,14 @@ final class TlsClients<C> {
 
     private final Function<Consumer<SslContextSpec>, C> clientFactory;
     private final Supplier<GenericSslContextSpec<SslContextBuilder>> spec;
-    private final Map<NodeTls, SslContext> contextCache = new ConcurrentHashMap<>();
+    private final ClientBundles bundles;
+private final Map<ContextKey, SslContext> contextCache = new ConcurrentHashMap<>();
     private final SslContext trusted;
     private final SslContext insecure;
     private final C verifying;
     private final C unverifying;
+
+private record ContextKey(ResolvedTls tls, boolean verify) {}
 
     /**
      * @param clientFactory creates a client with the given TLS configuration
@@ -50,7 +56,8 @@ final class TlsClients<C> {
      */
     TlsClients(
             Function<Consumer<SslContextSpec>, C> clientFactory,
-            Supplier<GenericSslContextSpec<SslContextBuilder>> spec) {
+            Supplier<GenericSslContextSpec<SslContextBuilder>> spec, ClientBundles bundles) {
+this.bundles = bundles;
         this.clientFactory = clientFactory;
         this.spec = spec;
         this.trusted = buildContext(spec.get());
@@ -68,7 +75,7 @@ final class TlsClients<C> {
         if (check.serverName().isEmpty() && existing.equals(NodeTls.DEFAULT)) {
             return verify ? verifying : unverifying;
         }
-        SslContext context = verify ? contextFor(existing) : insecure;
+        SslContext context = contextFor(existing, verify);
         return check.serverName()
                 .map(name -> newClient(new ServerNameContext(context, name), verify, check.serverName()))
                 .orElseGet(() -> newClient(context, verify, existing.serverName()));
@@ -85,22 +92,21 @@ final class TlsClients<C> {
     }
 
     /** A resumed session skips certificate verification, so each distinct configuration needs its own session cache. */
-    private SslContext contextFor(NodeTls tls) {
+    private SslContext contextFor(NodeTls tls, boolean verify) {
         if (tls.equals(NodeTls.DEFAULT)) {
-            return trusted;
-        }
-        SslContext existing = contextCache.get(tls);
+            return verify ? trusted : insecure; }
+ContextKey key = new ContextKey(bundles.resolve(tls), verify);
+SslContext existing = contextCache.get(key);
         if (existing != null) {
             return existing;
         }
         if (contextCache.size() >= MAX_CACHED_CONTEXTS) {
             contextCache.clear();
         }
-        return contextCache.computeIfAbsent(
-                tls,
-                settings -> buildContext(spec.get()
-                        .configure(context -> settings.ca()
-                                .ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(UTF_8)))))));
+        return contextCache.computeIfAbsent(key, absent -> buildContext(spec.get().configure(context -> {
+key.tls().keys().ifPresent(context::keyManager);
+if (verify) { tls.ca().ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(UTF_8)))); } else { context.trustManager(InsecureTrustManagerFactory.INSTANCE); }
+})));
     }
 
     private static SslContext buildContext(GenericSslContextSpec<SslContextBuilder> spec) {

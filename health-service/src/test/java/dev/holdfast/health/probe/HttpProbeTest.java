@@ -1,5 +1,6 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.check.HealthCheck;
@@ -35,7 +36,7 @@ class HttpProbeTest {
     void followsChangedRecordAndSurvivesDnsOutage() {
         LoopResources loops = LoopResources.create("test-probes", 1, true);
         HttpProbe http = new HttpProbe(
-                new SocketConnector(loops, TcpClient.newConnection().resolver(new Resolvers())),
+                new SocketConnector(loops, ClientBundles.NONE, TcpClient.newConnection().resolver(new Resolvers())),
                 ConnectionPool.withSystemLimit());
         DisposableServer old = serve("127.0.0.1", 0);
         DisposableServer moved = serve("127.0.0.2", old.port());

@@ -1,5 +1,7 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpHandler;
@@ -56,7 +58,7 @@ class NettyProberIT {
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
     private final NettyProber prober =
-            new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of);
+            new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
 
     @TempDir
     private Path directory;

@@ -1,5 +1,6 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -55,7 +56,7 @@ class PostgresProbeIT {
     }
 
     private final NettyProber prober = new NettyProber(
-            LOOPS, Schedulers.fromExecutorService(TIMERS), System::nanoTime, Clock.systemUTC(), Map::of);
+            LOOPS, Schedulers.fromExecutorService(TIMERS), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
 
     @AfterAll
     static void disposeLoops() {

@@ -1,5 +1,6 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,7 +61,7 @@ class ProtocolProbesIT {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final NettyProber prober =
-            new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of);
+            new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
 
     private final List<AutoCloseable> opened = new ArrayList<>();
 

@@ -1,7 +1,18 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.tls.ClientBundles;
+import java.time.Clock;
+import java.util.function.Function;
+import com.sun.net.httpserver.HttpsServer;
+import java.util.Map;
+import dev.holdfast.testing.MutualTlsServer;
+import dev.holdfast.model.health.ProbeResult;
+import reactor.core.scheduler.Schedulers;
+import org.springframework.boot.ssl.SslBundle;
+import dev.holdfast.testing.TestCertificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
@@ -62,7 +73,7 @@ class TlsClientsIT {
         plain = TcpClient.newConnection().runOn(LOOPS).host("127.0.0.1").port(server.getLocalPort());
         clients = new TlsClients<>(
                 plain::secure,
-                () -> TcpSslContextSpec.forClient().configure(tls -> tls.trustManager(keys.certificate())));
+                () -> TcpSslContextSpec.forClient().configure(tls -> tls.trustManager(keys.certificate())), ClientBundles.NONE);
     }
 
     private void accept() {
@@ -109,7 +120,7 @@ class TlsClientsIT {
 
     @Test
     void defaultsToGatewayTlsSettings() throws Exception {
-        clients = new TlsClients<>(plain::secure, TcpSslContextSpec::forClient);
+        clients = new TlsClients<>(plain::secure, TcpSslContextSpec::forClient, ClientBundles.NONE);
         String encoded =
                 Base64.getMimeEncoder().encodeToString(keys.certificate().getEncoded());
         Optional<String> ca = Optional.of("-----BEGIN CERTIFICATE-----\n" + encoded + "\n-----END CERTIFICATE-----\n");
@@ -129,7 +140,22 @@ class TlsClientsIT {
                 .isFalse();
     }
 
-    private boolean accepts(String fields) {
+    @Test
+void presentsTheClientCertificateOfTheCluster() throws Exception {
+TestCertificate certificate = TestCertificate.generate("observer", "dns:observer");
+SslBundle bundle = certificate.bundleTrusting(certificate);
+HttpsServer node = MutualTlsServer.start(bundle);
+NettyProber prober = new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)));
+HealthCheck check = HoldfastJson.yamlMapper().readValue("{type: HTTPS, tlsVerify: false, timeout: 20s}", HealthCheck.class);
+Function<Optional<String>, ProbeResult> probe = name -> prober.probeOnNewConnection(new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("127.0.0.1", node.getAddress().getPort()), check, new NodeTls(Optional.empty(), true, Optional.empty(), name))).blockOptional(TIMEOUT).orElseThrow();
+try {
+assertThat(probe.apply(Optional.of("client-shop")).outcome().isSuccess()).isTrue();
+assertThat(probe.apply(Optional.empty()).outcome().isSuccess()).isFalse();
+assertThat(probe.apply(Optional.of("client-other")).detail()).startsWith("TLS failed: tls.clientBundle client-other");
+} finally { node.stop(0); }
+}
+
+private boolean accepts(String fields) {
         return accepts(fields, NodeTls.DEFAULT);
     }
 

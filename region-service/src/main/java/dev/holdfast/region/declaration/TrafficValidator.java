@@ -36,8 +36,8 @@ final class TrafficValidator {
     }
 
     private static void checkTls(NodeProtocol protocol, NodeTls tls, Violations violations) {
-        if (protocol != NodeProtocol.HTTPS) {
-            violations.add("tls", "applies only when protocol is HTTPS (got " + protocol + ")");
+        if (!protocol.usesTls()) {
+            violations.add("tls", "applies only when protocol is HTTPS or H2 (got " + protocol + ")");
         }
         if (tls.ca().isPresent() && !isPemCertificateList(tls.ca().get())) {
             violations.add("tls.ca", "must contain one or more PEM-encoded certificates");

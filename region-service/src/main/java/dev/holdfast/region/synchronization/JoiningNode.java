@@ -63,7 +63,7 @@ record JoiningNode(
 
     /** The hook is called on the node's port, with TLS if gateways or HTTPS health checks use it there. */
     private static Optional<NodeTls> tls(Endpoint address, ClusterSettings settings) {
-        if (settings.protocol() == NodeProtocol.HTTPS) {
+        if (settings.protocol().usesTls()) {
             return Optional.of(settings.tls().orElse(NodeTls.DEFAULT));
         }
         HealthCheck check = settings.check();

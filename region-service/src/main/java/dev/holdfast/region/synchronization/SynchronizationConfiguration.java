@@ -1,5 +1,6 @@
 package dev.holdfast.region.synchronization;
 
+import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
@@ -22,8 +23,7 @@ class SynchronizationConfiguration {
     }
 
     @Bean
-    SynchronizationHookClient synchronizationHookClient() {
-        return new SynchronizationHookClient();
+    SynchronizationHookClient synchronizationHookClient(ClientBundles bundles) { return new SynchronizationHookClient(bundles);
     }
 
     @Bean

@@ -1,5 +1,9 @@
 package dev.holdfast.region.synchronization;
 
+import dev.holdfast.tls.ClientBundles;
+import javax.net.ssl.KeyManagerFactory;
+import dev.holdfast.tls.ClientBundles.ResolvedTls;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.region.synchronization.JoiningNode.HookRequest;
@@ -47,7 +51,10 @@ final class SynchronizationHookClient implements AutoCloseable {
      */
     private static final int MAX_CACHED_CLIENTS = 100;
 
-    private final Map<NodeTls, HttpClient> clients = new ConcurrentHashMap<>();
+    private final Map<ResolvedTls, HttpClient> clients = new ConcurrentHashMap<>();
+private final ClientBundles bundles;
+
+SynchronizationHookClient(ClientBundles bundles) { this.bundles = bundles; }
 
     /** Calls the hook once, within its timeout. Failures are returned as a result, not thrown. */
     Result call(HookRequest hook) throws InterruptedException {
@@ -56,14 +63,14 @@ final class SynchronizationHookClient implements AutoCloseable {
                     .timeout(hook.timeout())
                     .header("User-Agent", "holdfast-synchronization")
                     .build();
-            HttpResponse<InputStream> response = clientFor(hook.tls().orElse(NodeTls.DEFAULT))
+            HttpResponse<InputStream> response = clientFor(bundles.resolve(hook.tls().orElse(NodeTls.DEFAULT)))
                     .send(request, HttpResponse.BodyHandlers.ofInputStream());
             // Closing the stream early discards a body that can be long or endless.
             response.body().close();
             return new Result(response.statusCode() == OK, response.statusCode() + " from GET " + hook.uri());
         } catch (HttpTimeoutException e) {
             return new Result(false, "no response from GET " + hook.uri() + " within " + hook.timeout());
-        } catch (IllegalArgumentException | IllegalStateException e) {
+        } catch (IllegalArgumentException | IllegalStateException | NoSuchSslBundleException e) {
             return new Result(false, "cannot send GET " + hook.uri() + ": " + e.getMessage());
         } catch (IOException e) {
             return new Result(
@@ -88,7 +95,7 @@ final class SynchronizationHookClient implements AutoCloseable {
                 : address;
     }
 
-    private HttpClient clientFor(NodeTls tls) {
+    private HttpClient clientFor(ResolvedTls tls) {
         if (clients.size() >= MAX_CACHED_CLIENTS && !clients.containsKey(tls)) {
             // In-flight calls retain their client, and each client shuts down when it is no longer referenced.
             clients.clear();
@@ -96,10 +103,10 @@ final class SynchronizationHookClient implements AutoCloseable {
         return clients.computeIfAbsent(tls, SynchronizationHookClient::newClient);
     }
 
-    private static HttpClient newClient(NodeTls tls) {
-        SSLContext context = tls.verify() ? verifyingContext(tls.ca()) : trustAllContext();
+    private static HttpClient newClient(ResolvedTls tls) {
+        SSLContext context = newContext(tls);
         SSLParameters parameters = context.getDefaultSSLParameters();
-        tls.serverName().ifPresent(name -> parameters.setServerNames(List.of(new SNIHostName(name))));
+        tls.settings().serverName().ifPresent(name -> parameters.setServerNames(List.of(new SNIHostName(name))));
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
@@ -109,17 +116,17 @@ final class SynchronizationHookClient implements AutoCloseable {
                 .build();
     }
 
-    private static SSLContext verifyingContext(Optional<String> ca) {
+    private static TrustManager[] trustManagers(Optional<String> ca) {
         SslStoreBundle trusted = ca.<SslStoreBundle>map(
                         pem -> new PemSslStoreBundle(null, PemSslStoreDetails.forCertificate(pem)))
                 .orElse(SslStoreBundle.NONE);
-        return SslBundle.of(trusted).createSslContext();
+        return SslBundle.of(trusted).getManagers().getTrustManagers();
     }
 
-    private static SSLContext trustAllContext() {
+    private static SSLContext newContext(ResolvedTls tls) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new TrustAllManager()}, null);
+            context.init(tls.keys().map(KeyManagerFactory::getKeyManagers).orElse(null), tls.settings().verify() ? trustManagers(tls.settings().ca()) : new TrustManager[] {new TrustAllManager()}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("TLS is not available in this JVM", e);

@@ -1,5 +1,6 @@
 package dev.holdfast.region.synchronization;
 
+import dev.holdfast.tls.ClientBundles;
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.healthy;
@@ -40,7 +41,7 @@ class NodeJoinReconcilerTest {
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> StoreFixtures.SOME_TIME);
     private final ClusterStateReplica replica = new ClusterStateReplica(
             store, ClusterState.EMPTY, Thread.ofVirtual().factory());
-    private final SynchronizationHookClient hooks = new SynchronizationHookClient();
+    private final SynchronizationHookClient hooks = new SynchronizationHookClient(ClientBundles.NONE);
     private final InstrumentedStore instrumented = new InstrumentedStore(store);
 
     @BeforeEach

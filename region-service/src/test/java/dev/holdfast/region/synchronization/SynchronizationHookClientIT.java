@@ -1,9 +1,14 @@
 package dev.holdfast.region.synchronization;
 
+import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.testing.MutualTlsServer;
+import org.springframework.boot.ssl.SslBundle;
+import dev.holdfast.testing.TestCertificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import java.net.InetAddress;
@@ -25,7 +30,7 @@ class SynchronizationHookClientIT {
 
     private static final String PASSWORD = "for-this-test";
 
-    private final SynchronizationHookClient hooks = new SynchronizationHookClient();
+    private SynchronizationHookClient hooks = new SynchronizationHookClient(ClientBundles.NONE);
 
     @SuppressWarnings("NullAway.Init") // Initialized before each test.
     private HttpsServer node;
@@ -103,7 +108,22 @@ class SynchronizationHookClientIT {
                 .isTrue();
     }
 
-    private SynchronizationHookClient.Result callHook(String host, NodeTls tls) throws InterruptedException {
+    @Test
+void presentsTheClientCertificateOfTheCluster() throws Exception {
+TestCertificate own = TestCertificate.generate("client", "ip:127.0.0.1");
+SslBundle bundle = own.bundleTrusting(own);
+node.stop(0);
+node = MutualTlsServer.start(bundle);
+NodeTls tls = new NodeTls(Optional.empty(), true, Optional.of(own.certificate()), Optional.of("client-shop"));
+assertThat(callHook("127.0.0.1", tls).detail()).contains("client-shop is not configured");
+
+hooks.close();
+hooks = new SynchronizationHookClient(new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)));
+
+assertThat(callHook("127.0.0.1", tls).isSynchronized()).isTrue();
+}
+
+private SynchronizationHookClient.Result callHook(String host, NodeTls tls) throws InterruptedException {
         return hooks.call(new JoiningNode.HookRequest(
                 new Endpoint(host, node.getAddress().getPort()),
                 "/ready",

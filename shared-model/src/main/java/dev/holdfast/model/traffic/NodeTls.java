@@ -7,17 +7,21 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * Defines how a server is verified: a node of a cluster whose protocol is {@link NodeProtocol#HTTPS}, or a pooler.
+ * Defines how a server is verified: a node of a cluster whose protocol uses TLS, or a pooler.
  *
  * @param serverName the SNI name; certificates must match this name or the host of the node's address; default: that
  *     host
  * @param verify whether the certificate chain and name are verified; default true
  * @param ca the only trusted CA certificates, in PEM format; default: the trust store of the JVM
+ * @param clientBundle the Spring SSL bundle with the client certificate for nodes; default: none
  */
 public record NodeTls(
         Optional<@Size(max = 253) @Pattern(regexp = NAME, message = NAME_MESSAGE) String> serverName,
         Boolean verify,
-        Optional<@Size(max = 65_536) String> ca) {
+        Optional<@Size(max = 65_536) String> ca,
+Optional<@Pattern(regexp = CLIENT_BUNDLE_PREFIX + "[a-z0-9-]{1,56}", message = "must be the lower-case name of an SSL bundle that starts with \"client-\"") String> clientBundle) {
+
+public static final String CLIENT_BUNDLE_PREFIX = "client-";
 
     /** Matches a host name that can be sent with SNI. */
     public static final String NAME =
@@ -28,6 +32,8 @@ public record NodeTls(
     public static final NodeTls DEFAULT = new NodeTls(Optional.empty(), true, Optional.empty());
 
     public NodeTls {
-        verify = requireNonNullElse(verify, true);
-    }
+        verify = requireNonNullElse(verify, true); }
+
+/** Creates settings without a client certificate. */
+public NodeTls(Optional<String> serverName, Boolean verify, Optional<String> ca) { this(serverName, verify, ca, Optional.empty()); }
 }
