@@ -1,9 +1,10 @@
 package dev.holdfast.gateway.forwarding;
 
+import dev.holdfast.gateway.workaround.PoolEviction;
 import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.transport.AddressWatcher;
-import dev.holdfast.gateway.transport.PooledConnectionCodec;
+import dev.holdfast.gateway.workaround.PooledConnectionCodec;
 import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.ChannelOption;
 import io.netty.resolver.AddressResolverGroup;
@@ -78,10 +79,7 @@ public final class ConnectionPool implements SmartLifecycle {
                 .maxConnections(upstream.maxConnections())
                 .pendingAcquireMaxCount(upstream.maxWaiting())
                 .pendingAcquireTimeout(upstream.maxWait())
-                // The default predicate of HTTP/2 pools ignores whether a connection is persistent.
-                .evictionPredicate((connection, usage) -> !connection.channel().isActive()
-                        || !connection.isPersistent()
-                        || usage.idleTime() >= maxIdle.toMillis())
+                .evictionPredicate(PoolEviction.after(maxIdle))
                 .evictInBackground(maxIdle)
                 .disposeInactivePoolsInBackground(POOL_CLEANUP_INTERVAL, POOL_INACTIVITY)
                 .lifo()

@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.transport;
 
 import dev.holdfast.gateway.http.PathNormalizer;
+import dev.holdfast.gateway.workaround.ConnectionCloseHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -4,6 +4,7 @@ import dev.holdfast.gateway.accesslog.MalformedRequestEvent;
 import dev.holdfast.gateway.http.PathNormalizer;
 import dev.holdfast.gateway.http.RequestRules;
 import dev.holdfast.gateway.http.RequestTarget;
+import dev.holdfast.gateway.workaround.ConnectionCloseHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

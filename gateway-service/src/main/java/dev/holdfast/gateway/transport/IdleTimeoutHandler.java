@@ -48,7 +48,7 @@ final class IdleTimeoutHandler extends IdleStateHandler {
         return inFlight > 0;
     }
 
-    static boolean isInformational(LastHttpContent last) {
+    private static boolean isInformational(LastHttpContent last) {
         return last instanceof HttpResponse response && response.status().codeClass() == HttpStatusClass.INFORMATIONAL;
     }
 

@@ -1,4 +1,4 @@
-package dev.holdfast.gateway.transport;
+package dev.holdfast.gateway.workaround;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,4 +1,4 @@
-package dev.holdfast.gateway.transport;
+package dev.holdfast.gateway.workaround;
 
 import dev.holdfast.gateway.http.HopByHopHeaders;
 import io.netty.channel.ChannelHandlerContext;

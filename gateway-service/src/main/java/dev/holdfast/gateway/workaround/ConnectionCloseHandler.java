@@ -1,5 +1,6 @@
-package dev.holdfast.gateway.transport;
+package dev.holdfast.gateway.workaround;
 
+import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * closing may be the only way to end the response. Also closes it if the request body does not end soon after an early
  * response.
  *
- * <p>Reactor Netty 1.3.9 never processes such a request if it arrives before the previous one has ended, so the close
- * option is hidden from it. This handler sits between {@link Http1RequestValidator} and Reactor Netty.
+ * <p>Reactor Netty 1.3.9 can leave a request without a response when it decides itself to close a connection. This
+ * handler, which sits between the request validator and Reactor Netty, takes over that decision.
  */
-final class ConnectionCloseHandler extends ChannelDuplexHandler {
+public final class ConnectionCloseHandler extends ChannelDuplexHandler {
 
     /** Gives a client that is still sending a discarded body time to read the response. */
     static final Duration BODY_DRAIN_TIMEOUT = Duration.ofSeconds(30);
@@ -53,7 +54,7 @@ final class ConnectionCloseHandler extends ChannelDuplexHandler {
     /** The timeout for the rest of a request whose response has been sent; null if there is no such request. */
     private @Nullable Future<?> deadline;
 
-    int pendingRequests() {
+    public int pendingRequests() {
         return pendingRequests;
     }
 
@@ -104,7 +105,7 @@ final class ConnectionCloseHandler extends ChannelDuplexHandler {
                 HttpUtil.setTransferEncodingChunked(response, false);
             }
         }
-        if (!(message instanceof LastHttpContent end) || IdleTimeoutHandler.isInformational(end)) {
+        if (!(message instanceof LastHttpContent) || (message instanceof HttpResponse head && head.status().codeClass() == HttpStatusClass.INFORMATIONAL)) {
             var _ = context.write(message, promise);
             return;
         }

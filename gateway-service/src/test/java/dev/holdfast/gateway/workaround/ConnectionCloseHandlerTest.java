@@ -1,4 +1,4 @@
-package dev.holdfast.gateway.transport;
+package dev.holdfast.gateway.workaround;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.holdfast.gateway.tcp;
+package dev.holdfast.gateway.workaround;
 
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
@@ -18,7 +18,7 @@ import java.util.Objects;
  * modifies an entry that no longer exists, and a write that could not complete immediately fails. This class keeps such
  * a channel registered with only the edge-triggered flag, so that it receives only errors, once each.
  */
-final class HalfCloseSafeEpoll implements IoHandler {
+public final class HalfCloseSafeEpoll implements IoHandler {
 
     private final IoHandler epoll;
 
@@ -26,7 +26,7 @@ final class HalfCloseSafeEpoll implements IoHandler {
         this.epoll = epoll;
     }
 
-    static IoHandlerFactory newFactory() {
+    public static IoHandlerFactory newFactory() {
         IoHandlerFactory factory = EpollIoHandler.newFactory();
         return executor -> new HalfCloseSafeEpoll(factory.newHandler(executor));
     }
