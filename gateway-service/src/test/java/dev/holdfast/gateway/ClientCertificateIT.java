@@ -99,7 +99,7 @@ class ClientCertificateIT {
                     Mono<String> peer = Mono.fromCallable(() -> request.protocol() + " " + handler.engine().getSession().getPeerPrincipal());
                     return request.uri().equals("/socket")
                             ? response.sendWebsocket((in, out) -> out.sendString(peer))
-                            : response.sendString(request.receive().then(peer));
+                            : response.sendString(request.receive().asString().then(peer));
                 })
                 .bindNow();
     }

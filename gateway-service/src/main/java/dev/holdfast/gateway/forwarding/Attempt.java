@@ -12,7 +12,6 @@ import dev.holdfast.gateway.transport.InterimResponses;
 import dev.holdfast.gateway.transport.NodeConnection;
 import dev.holdfast.gateway.transport.RefusedStreamDetector;
 import dev.holdfast.gateway.workaround.ResponseHandler;
-import dev.holdfast.gateway.workaround.ResponseTrailersHandler;
 import dev.holdfast.gateway.transport.Tunnel;
 import dev.holdfast.model.traffic.NodeProtocol;
 import io.netty.channel.Channel;
@@ -224,11 +223,6 @@ final class Attempt implements ResponseHandler.Listener {
                             && HttpHeaderNames.UPGRADE.contentEqualsIgnoreCase(header.getKey()))) {
                 response.getHeaders().add(header.getKey(), header.getValue());
             }
-        }
-        boolean chunked = headers.contains(HttpHeaderNames.TRANSFER_ENCODING);
-        if (rpc || (chunked && request.isMainRequest())) {
-            ResponseTrailersHandler.forward(
-                    received.head(), ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest()));
         }
     }
 

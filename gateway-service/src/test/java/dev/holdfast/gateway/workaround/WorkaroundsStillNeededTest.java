@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.workaround;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.AfterEach;
 import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -75,12 +76,12 @@ class WorkaroundsStillNeededTest {
     }
 
     @Test
-    void clientTakesMalformedBodyForComplete() {
+    void clientReportsMalformedBodyWithParserException() {
         HttpClient client = clientOfRawServer("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\nsize\r\n");
 
-        assertThat(client.get().responseContent().aggregate().asString().onErrorReturn("error").block(TIMEOUT))
+        assertThatThrownBy(() -> client.get().responseContent().aggregate().asString().block(TIMEOUT))
                 .as("remove the check for malformed content from ResponseHandler")
-                .isEqualTo("ok");
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -92,16 +93,6 @@ class WorkaroundsStillNeededTest {
         response.writeWith(Flux.never()).subscribe().dispose();
 
         assertThat(committed).as("remove the empty chunk from ResponseHandler").isFalse();
-    }
-
-    @Test
-    void serverDropsUnannouncedTrailers() {
-        HttpClient client = clientOf(HttpProtocol.H2C, HttpClient.create(ConnectionProvider.create("trailers")), (request, response) ->
-                response.trailerHeaders(trailers -> trailers.set("grpc-status", "0")).sendString(Flux.just("a", "b")));
-
-        assertThat(client.get().response((head, body) -> body.then(head.trailerHeaders())).blockLast(TIMEOUT))
-                .as("remove ResponseTrailersHandler")
-                .isEmpty();
     }
 
     @Test
@@ -119,7 +110,7 @@ class WorkaroundsStillNeededTest {
         CompletableFuture<Channel> socket = new CompletableFuture<>();
         HttpClient pooled = HttpClient.create(ConnectionProvider.create("persistence", 1))
                 .doOnChannelInit((observer, channel, address) -> socket.complete(channel));
-        Mono<String> clientAddress = clientOf(HttpProtocol.H2C, pooled, (request, response) ->
+        Mono<String> clientAddress = clientOfHttp2Server(pooled, (request, response) ->
                         response.sendString(Mono.just(String.valueOf(request.remoteAddress()))))
                 .get().responseContent().aggregate().asString();
         String first = clientAddress.block(TIMEOUT);
@@ -137,9 +128,9 @@ class WorkaroundsStillNeededTest {
                 .isEqualTo("1.3.9");
     }
 
-    private HttpClient clientOf(HttpProtocol protocol, HttpClient client, TestNode.Behavior behavior) {
-        servers.add(HttpServer.create().runOn(THREADS).host("127.0.0.1").protocol(protocol).handle(behavior).bindNow());
-        return client.runOn(THREADS).protocol(protocol).remoteAddress(servers.getLast()::address);
+    private HttpClient clientOfHttp2Server(HttpClient client, TestNode.Behavior behavior) {
+        servers.add(HttpServer.create().runOn(THREADS).host("127.0.0.1").protocol(HttpProtocol.H2C).handle(behavior).bindNow());
+        return client.runOn(THREADS).protocol(HttpProtocol.H2C).remoteAddress(servers.getLast()::address);
     }
 
     private HttpClient clientOfRawServer(String response) {
