@@ -1742,7 +1742,7 @@ StoreView:
   phase: Phase of the failover state machine.
   guaranteed: Synchronous quorum that is guaranteed to have every acknowledged change.
   blocked: Reason that no action is taken despite a fault.
-  readiness: Whether the nodes could fail over now. Does not cover etcd or the Kubernetes API.
+  readiness: Whether the store could fail over now, which also requires etcd or the Kubernetes API.
   problems: Reasons that the store is not fully redundant. Empty if it would survive the loss of any node.
   nodes: The three nodes, as the responding replica sees them.
   events: Up to 50 recent decisions, oldest first.

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -149,7 +150,18 @@ class StoreReconcilerTest {
     }
 
     @Test
-    void sendsNoCommandWithoutTheConsensusSystem() {
+void isNotReadyWithoutTheConsensusSystem() {
+register.available = false;
+
+runUntil(() -> first.reconciler.status().consensusError().isPresent(), first);
+
+FailoverReadiness readiness = first.reconciler.status().readiness().orElseThrow();
+assertThat(readiness.status()).isEqualTo(FailoverReadiness.Status.NOT_READY);
+assertThat(readiness.summary()).contains("no quorum");
+}
+
+@Test
+void sendsNoCommandWithoutTheConsensusSystem() {
         List<AgentCommand> before = clusters.agent(B).commands();
         register.available = false;
         clusters.agent(A).crash();

@@ -23,8 +23,13 @@ public record StoreStatus(
 
     private static final String COMPONENT = "store";
 
-    /** Returns whether the nodes could fail over now. This does not cover the consensus system. */
-    public Optional<FailoverReadiness> readiness() {
+    /** Returns whether the store could fail over now, which also requires the consensus system. */
+public Optional<FailoverReadiness> readiness() {
+return nodeReadiness().map(nodes -> consensusError.isEmpty() ? nodes : new FailoverReadiness(FailoverReadiness.Status.NOT_READY, nodes.dataLoss(), nodes.candidate(),
+"No node can be promoted until the primary record is available: " + consensusError.get(), nodes.conditions(), nodes.failureDomains()));
+}
+
+private Optional<FailoverReadiness> nodeReadiness() {
         return record.map(known -> new FailoverDecider().readiness(observation.toSnapshot(known.primary())));
     }
 
