@@ -2,9 +2,13 @@ package dev.holdfast.benchmarks.gateway;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.benchmarks.BaselineOptions;
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.Build;
 import dev.holdfast.benchmarks.DurationOptions;
+import dev.holdfast.benchmarks.ResidentMemory;
+import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.benchmarks.Wrk;
 import dev.holdfast.benchmarks.proxy.ComparedProducts;
@@ -14,6 +18,7 @@ import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.service.Services;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +67,15 @@ final class GatewayBenchmark extends Benchmark {
                     "Compare a global gateway with the regional gateways of two regions, instead of with other proxies.")
     private boolean global;
 
+    @Option(
+            names = "--baseline",
+            description = "Instead, compare the first minute and the memory of a new gateway with " + Build.BASELINE
+                    + ", and its CPU time with Spring Cloud Gateway and with the access log enabled. Linux only.")
+    private boolean baseline;
+
+    @Mixin
+    private BaselineOptions baselineOptions = new BaselineOptions();
+
     @Mixin
     private RunOptions runOptions = new RunOptions(5);
 
@@ -76,6 +90,9 @@ final class GatewayBenchmark extends Benchmark {
 
     @Override
     protected Optional<String> missingPrerequisite() {
+        if (baseline && global) {
+            return Optional.of("--baseline and --global cannot be combined");
+        }
         return ProxyProcess.missingProxies().or(Wrk::missingPrerequisite);
     }
 
@@ -84,7 +101,65 @@ final class GatewayBenchmark extends Benchmark {
         List<String> nodes = Stream.generate(() -> "127.0.0.1:" + FreePort.find())
                 .limit(NODES)
                 .toList();
+        if (baseline) {
+            return compareWithBaseline(data, nodes);
+        }
         return global ? measureTiers(data, nodes) : compareProxies(data, nodes);
+    }
+
+    private BenchmarkResult compareWithBaseline(Path data, List<String> nodes) throws Exception {
+        List<String> topology = List.of("--no-database", "--regions", "1");
+        try (ProxyProcess _ = ProxyProcess.backendServers(data, nodes)) {
+            ColdStart before;
+            try (RunningQuickstart quickstart =
+                    RunningQuickstart.startFrom(baselineOptions.build().home(), data.resolve("baseline"), topology)) {
+                before = measureColdStart(Build.BASELINE, quickstart, nodes);
+            }
+            try (RunningQuickstart quickstart =
+                    RunningQuickstart.startFrom(Build.current().home(), data.resolve("holdfast"), topology)) {
+                ColdStart after = measureColdStart(LoadTarget.HOLDFAST, quickstart, nodes);
+                BenchmarkResult result = measureSteadyState(data, quickstart, nodes);
+                after.addComparison(result.resultLine(), before);
+                return result;
+            }
+        }
+    }
+
+    private ColdStart measureColdStart(String name, RunningQuickstart quickstart, List<String> nodes) throws Exception {
+        declare(quickstart, nodes, List.of("local"));
+        ColdStart start = ColdStart.measure(quickstart, PATH, connections);
+        System.out.println(name + ": " + start);
+        return start;
+    }
+
+    private BenchmarkResult measureSteadyState(Path data, RunningQuickstart quickstart, List<String> nodes)
+            throws IOException, InterruptedException {
+        ProcessHandle gateway =
+                quickstart.pid(Services.GATEWAY).flatMap(ProcessHandle::of).orElseThrow();
+        Path accessLog = data.resolve("access.log");
+        try (ProxyProcess logging = ProxyProcess.holdfastWithAccessLog(data, gateway, accessLog);
+                ProxyProcess spring = ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.ALL)) {
+            List<LoadTarget> targets = new ArrayList<>();
+            targets.add(new LoadTarget(LoadTarget.HOLDFAST, quickstart.gateway(), Optional.of(gateway)));
+            for (LoadTarget peer : List.of(LoadTarget.of(logging), LoadTarget.of(spring))) {
+                // The quickstart's gateway has already had this much load.
+                System.out.println("first minute, " + measure(peer, ColdStart.SECONDS));
+                targets.add(peer);
+            }
+            GatewaySummary summary = measure(targets);
+            if (Files.size(accessLog) == 0) {
+                throw new IOException("the gateway wrote nothing to " + accessLog);
+            }
+            ResultLine line = summary.resultLine()
+                    .add("steady_resident_mib", ResidentMemory.of(gateway) >> 20)
+                    .add(
+                            "access_log_cpu_ratio",
+                            summary.cpuMicrosPerRequest(logging.name())
+                                    / summary.cpuMicrosPerRequest(LoadTarget.HOLDFAST));
+            return new BenchmarkResult(summary.table(), ComparedProducts.proxyVersions(), line);
+        } finally {
+            Files.deleteIfExists(accessLog); // It reaches hundreds of megabytes.
+        }
     }
 
     private BenchmarkResult measureTiers(Path data, List<String> nodes) throws Exception {
@@ -127,14 +202,13 @@ final class GatewayBenchmark extends Benchmark {
     }
 
     private BenchmarkResult compareProxies(Path data, List<String> nodes) throws Exception {
-        List<String> jvmOptions = Services.jvmOptions(Services.GATEWAY);
         try (ProxyProcess servers = ProxyProcess.backendServers(data, nodes);
                 RunningQuickstart quickstart = RunningQuickstart.start(
                         data.resolve("holdfast"), RunningQuickstart.freePorts(), "--no-database");
                 ProxyProcess spring =
-                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.ALL, jvmOptions);
+                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.ALL);
                 ProxyProcess route =
-                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.NONE, jvmOptions);
+                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.NONE);
                 ProxyProcess haproxy = ProxyProcess.haproxy(data, nodes);
                 ProxyProcess nginx = ProxyProcess.nginx(data, nodes)) {
             declare(quickstart, nodes, List.of("local"));
@@ -143,19 +217,16 @@ final class GatewayBenchmark extends Benchmark {
                     LoadTarget.HOLDFAST,
                     quickstart.gateway(),
                     ProcessHandle.of(quickstart.pid(Services.GATEWAY).orElseThrow())));
-            Stream.of(spring, route, haproxy, nginx)
-                    .map(peer -> new LoadTarget(
-                            peer.name(), peer.url(), Optional.of(peer.process().toHandle())))
-                    .forEach(targets::add);
+            Stream.of(spring, route, haproxy, nginx).map(LoadTarget::of).forEach(targets::add);
             targets.add(new LoadTarget(LoadTarget.DIRECT, servers.url(), Optional.empty()));
             targets.removeIf(each ->
                     !each.name().equals(LoadTarget.HOLDFAST) && !each.name().matches(only));
-            return measure(targets, ComparedProducts.proxyVersions());
+            GatewaySummary summary = measure(targets);
+            return new BenchmarkResult(summary.table(), ComparedProducts.proxyVersions(), summary.resultLine());
         }
     }
 
-    private BenchmarkResult measure(List<LoadTarget> targets, List<String> comparedProducts)
-            throws IOException, InterruptedException {
+    private GatewaySummary measure(List<LoadTarget> targets) throws IOException, InterruptedException {
         List<Measurement> measurements = new ArrayList<>();
         for (LoadTarget target : targets) {
             int before = target.isJvm() ? durations.warmUpSeconds() : SHORT_WARM_UP_SECONDS;
@@ -168,8 +239,7 @@ final class GatewayBenchmark extends Benchmark {
                 measurements.add(measured);
             }
         }
-        GatewaySummary summary = new GatewaySummary(measurements);
-        return new BenchmarkResult(summary.table(), comparedProducts, summary.resultLine());
+        return new GatewaySummary(measurements);
     }
 
     /**

@@ -24,7 +24,7 @@ record GatewaySummary(List<Measurement> measurements) {
         return measurements.stream().map(Measurement::target).distinct().toList();
     }
 
-    private double cpuMicrosPerRequest(String target) {
+    double cpuMicrosPerRequest(String target) {
         return median(target, Measurement::cpuNanosPerRequest) / 1000.0;
     }
 

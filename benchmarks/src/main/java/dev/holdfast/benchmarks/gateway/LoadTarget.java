@@ -1,6 +1,7 @@
 package dev.holdfast.benchmarks.gateway;
 
 import dev.holdfast.benchmarks.CpuTime;
+import dev.holdfast.benchmarks.proxy.ProxyProcess;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,6 +19,11 @@ record LoadTarget(String name, String url, Optional<ProcessHandle> process) {
 
     /** No proxy, which shows the capacity of the load generator and the nodes. */
     static final String DIRECT = "direct";
+
+    static LoadTarget of(ProxyProcess proxy) {
+        return new LoadTarget(
+                proxy.name(), proxy.url(), Optional.of(proxy.process().toHandle()));
+    }
 
     /** Returns whether the process is a JVM, which needs a warm-up. */
     boolean isJvm() {

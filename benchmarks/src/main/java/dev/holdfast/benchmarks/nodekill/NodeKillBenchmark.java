@@ -11,7 +11,6 @@ import dev.holdfast.benchmarks.proxy.ProxyProcess;
 import dev.holdfast.endtoend.OpenLoopLoad;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.quickstart.node.SampleNodes;
-import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -78,8 +77,7 @@ final class NodeKillBenchmark extends Benchmark {
                 ProxyUnderTest spring = new ThirdPartyProxy(ProxyProcess.springCloudGateway(
                         data,
                         addresses(quickstart),
-                        ProxyProcess.Features.ALL,
-                        Services.jvmOptions(Services.GATEWAY)))) {
+                        ProxyProcess.Features.ALL))) {
             List<ProxyUnderTest> proxies = List.of(new HoldfastProxy(quickstart), haproxy, nginx, spring);
             for (ProxyUnderTest proxy : proxies) {
                 try (OpenLoopLoad load = OpenLoopLoad.start(proxy.url())) {

@@ -22,6 +22,7 @@ public final class ComparedProducts {
         return switch (name) {
             case "holdfast" -> "Holdfast";
             case "holdfast-global" -> "Holdfast, additional global gateway";
+            case ProxyProcess.ACCESS_LOG -> "Holdfast with the access log";
             case "haproxy" -> "HAProxy";
             case ProxyProcess.SPRING -> "Spring Cloud Gateway";
             case ProxyProcess.SPRING_ROUTE -> "Spring Cloud Gateway, one route";

@@ -3,6 +3,7 @@ package dev.holdfast.benchmarks.proxy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.benchmarks.ExternalPrograms;
+import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,8 @@ import java.util.stream.IntStream;
  * another node.
  */
 public record ProxyProcess(String name, String url, Process process) implements AutoCloseable {
+
+    static final String ACCESS_LOG = "holdfast-access-log";
 
     static final String SPRING = "scg";
 
@@ -170,17 +173,15 @@ public record ProxyProcess(String name, String url, Process process) implements 
         return List.of(NGINX.toString(), "-p", directory.toString(), "-c", configuration);
     }
 
-    /**
-     * Starts Spring Cloud Gateway.
-     *
-     * @param jvmOptions the same options that the Holdfast gateway runs with
-     */
-    public static ProxyProcess springCloudGateway(
-            Path directory, List<String> nodes, Features features, List<String> jvmOptions) throws IOException {
+    /** Starts Spring Cloud Gateway with the collector and heap limit of the quickstart's gateway. */
+    public static ProxyProcess springCloudGateway(Path directory, List<String> nodes, Features features)
+            throws IOException {
         int port = FreePort.find();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(jvmOptions);
+        // The gateway's other options favor warm-up and memory over throughput, which would bias the comparison.
+        command.addAll(Jvm.COMMON_OPTIONS);
+        command.add("-Xmx384m");
         command.addAll(List.of("-jar", springCloudGatewayJar().toString()));
         command.add("--server.port=" + port);
         command.add("--server.address=127.0.0.1");
@@ -193,6 +194,36 @@ public record ProxyProcess(String name, String url, Process process) implements 
         return start(features == Features.ALL ? SPRING : SPRING_ROUTE, port, directory, command);
     }
 
+    /**
+     * Starts a second Holdfast gateway with the command line and environment of a quickstart's gateway. Linux only.
+     *
+     * @param accessLog the file to which the new gateway logs every request
+     */
+    public static ProxyProcess holdfastWithAccessLog(Path directory, ProcessHandle original, Path accessLog)
+            throws IOException {
+        int port = FreePort.find();
+        // Linux shares CPU time between sessions, and the quickstart starts each process in its own.
+        List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(readProcessFile(original, "cmdline"));
+        command.addAll(List.of(
+                "--holdfast.gateway.data-port=" + port,
+                "--holdfast.gateway.control-port=" + FreePort.find(),
+                "--holdfast.gateway.snapshot-file=" + directory.resolve(ACCESS_LOG + "-snapshot.json"),
+                "--holdfast.gateway.access-log.enabled=true",
+                "--holdfast.gateway.access-log.file=" + accessLog));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        for (String variable : readProcessFile(original, "environ")) {
+            String[] nameAndValue = variable.split("=", 2);
+            builder.environment().put(nameAndValue[0], nameAndValue[1]);
+        }
+        return start(ACCESS_LOG, port, directory, builder);
+    }
+
+    private static List<String> readProcessFile(ProcessHandle process, String name) throws IOException {
+        return List.of(Files.readString(Path.of("/proc", Long.toString(process.pid()), name))
+                .split("\0", 0));
+    }
+
     static Path springCloudGatewayJar() {
         return Path.of(System.getProperty("holdfast.home", "."))
                 .resolve("benchmarks/spring-cloud-gateway/target/spring-cloud-gateway-peer.jar");
@@ -203,8 +234,12 @@ public record ProxyProcess(String name, String url, Process process) implements 
     }
 
     private static ProxyProcess start(String name, int port, Path directory, List<String> command) throws IOException {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        return start(name, port, directory, new ProcessBuilder(command));
+    }
+
+    private static ProxyProcess start(String name, int port, Path directory, ProcessBuilder builder)
+            throws IOException {
+        Process process = builder.redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name + ".log").toFile())
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));

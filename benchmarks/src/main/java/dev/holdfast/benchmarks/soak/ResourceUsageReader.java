@@ -2,6 +2,7 @@ package dev.holdfast.benchmarks.soak;
 
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import dev.holdfast.benchmarks.ResidentMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -11,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 import javax.management.remote.JMXConnector;
@@ -22,16 +21,12 @@ import javax.management.remote.JMXServiceURL;
 /** Reads the resource usage of another local JVM through JMX and {@code /proc}. Linux only. */
 final class ResourceUsageReader implements AutoCloseable {
 
-    private static final Pattern RESIDENT = Pattern.compile("(?m)^VmRSS:\\s+(\\d+) kB");
-
-    private static final int KIBIBYTE = 1024;
-
-    private final Path process;
+    private final ProcessHandle process;
     private final JMXConnector connector;
     private final MemoryMXBean memory;
     private final ThreadMXBean threads;
 
-    private ResourceUsageReader(Path process, JMXConnector connector) throws IOException {
+    private ResourceUsageReader(ProcessHandle process, JMXConnector connector) throws IOException {
         this.process = process;
         this.connector = connector;
         MBeanServerConnection beans = connector.getMBeanServerConnection();
@@ -44,8 +39,7 @@ final class ResourceUsageReader implements AutoCloseable {
         VirtualMachine machine = VirtualMachine.attach(Long.toString(jvm.pid()));
         try {
             JMXServiceURL address = new JMXServiceURL(machine.startLocalManagementAgent());
-            return new ResourceUsageReader(
-                    Path.of("/proc", Long.toString(jvm.pid())), JMXConnectorFactory.connect(address));
+            return new ResourceUsageReader(jvm, JMXConnectorFactory.connect(address));
         } finally {
             machine.detach();
         }
@@ -57,22 +51,14 @@ final class ResourceUsageReader implements AutoCloseable {
         List<String> files = openFiles();
         return new ResourceUsage(
                 memory.getHeapMemoryUsage().getUsed(),
-                resident(),
+                ResidentMemory.of(process),
                 threads.getThreadCount(),
                 files.size(),
                 files.stream().filter(file -> file.startsWith("socket:")).count());
     }
 
-    private long resident() throws IOException {
-        MatchResult found = RESIDENT.matcher(Files.readString(process.resolve("status")))
-                .results()
-                .findFirst()
-                .orElseThrow();
-        return Long.parseLong(found.group(1)) * KIBIBYTE;
-    }
-
     private List<String> openFiles() throws IOException {
-        try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc", Long.toString(process.pid()), "fd"))) {
             return descriptors.flatMap(ResourceUsageReader::target).toList();
         }
     }
