@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
+import reactor.netty.ReactorNetty;
 
 /**
  * Starts the gateway. A parent context without a web server holds the shared beans, and each plane is a child context
@@ -28,10 +29,20 @@ public final class GatewayServiceApplication {
     private GatewayServiceApplication() {}
 
     public static void main(String[] args) {
+        applyNettyDefaults();
         RunningGateway gateway = start(UnaryOperator.identity(), args);
         if (gateway.shared().getEnvironment().getProperty(EXIT_AFTER_START, Boolean.class, false)) {
             System.exit(SpringApplication.exit(gateway.shared()));
         }
+    }
+
+    /** Sets system properties that Netty reads once, unless the command line has set them. */
+    private static void applyNettyDefaults() {
+        // Reactor Netty starts at least four event loops. On fewer CPUs, they preempt each other and the JIT compiler.
+        int eventLoops = Math.max(2, Runtime.getRuntime().availableProcessors());
+        System.getProperties().putIfAbsent(ReactorNetty.IO_WORKER_COUNT, Integer.toString(eventLoops));
+        // Sampling records stack traces and makes calls to buffers polymorphic. The tests and the soak test enable it.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
     }
 
     /** Starts the gateway. {@code customizer} can add beans to the shared context. */
