@@ -3,7 +3,7 @@ package dev.holdfast.benchmarks.proxy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.benchmarks.ExternalPrograms;
-import dev.holdfast.quickstart.process.Jvm;
+import dev.holdfast.quickstart.service.Services;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -173,15 +173,13 @@ public record ProxyProcess(String name, String url, Process process) implements 
         return List.of(NGINX.toString(), "-p", directory.toString(), "-c", configuration);
     }
 
-    /** Starts Spring Cloud Gateway with the collector and heap limit of the quickstart's gateway. */
+    /** Starts Spring Cloud Gateway with the JVM options of the quickstart's gateway. */
     public static ProxyProcess springCloudGateway(Path directory, List<String> nodes, Features features)
             throws IOException {
         int port = FreePort.find();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // The gateway's other options favor warm-up and memory over throughput, which would bias the comparison.
-        command.addAll(Jvm.COMMON_OPTIONS);
-        command.add("-Xmx384m");
+        command.addAll(Services.jvmOptions(Services.GATEWAY));
         command.addAll(List.of("-jar", springCloudGatewayJar().toString()));
         command.add("--server.port=" + port);
         command.add("--server.address=127.0.0.1");

@@ -143,7 +143,7 @@ public final class AotCaches {
 
     /**
      * Returns the option that ends the training run. A gateway runs until it has served its warm-up requests, because
-     * real traffic arrives as soon as it starts, and the cache gives the compiler a profile for it.
+     * real traffic arrives as soon as it starts, and the cache then has the classes that it needs.
      */
     private static String exitOption(String service) {
         return service.equals(Services.GATEWAY)

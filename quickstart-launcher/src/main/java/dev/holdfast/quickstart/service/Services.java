@@ -92,13 +92,27 @@ public final class Services {
 
     public static List<String> jvmOptions(String service) {
         List<String> specific = switch (service) {
-            case GATEWAY -> List.of("-Xmx384m");
+            case GATEWAY -> gatewayOptions();
             // Under light load, C1 alone starts faster and uses less memory.
             case AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1", "-Dspring.aot.enabled=true");
             case HOST_AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1");
             default -> List.of("-Xmx192m", "-XX:TieredStopAtLevel=1");
         };
         return Stream.concat(Jvm.COMMON_OPTIONS.stream(), specific.stream()).toList();
+    }
+
+    /** The image and the systemd unit have the same options. See "JVM options" in docs/guides/configuration.md. */
+    private static List<String> gatewayOptions() {
+        List<String> options = new ArrayList<>(List.of(
+                "-Xms64m",
+                "-Xmx384m",
+                "-XX:+UseCompactObjectHeaders",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTReplayTraining"));
+        if ("Linux".equals(System.getProperty("os.name"))) {
+            options.addAll(List.of("-XX:+UseTransparentHugePages", "-XX:TrimNativeHeapInterval=5000"));
+        }
+        return options;
     }
 
     /** Returns the jar that the build produces for a service. */
