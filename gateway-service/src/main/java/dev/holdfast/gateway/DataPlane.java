@@ -1,6 +1,5 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.accesslog.AccessLogConfiguration;
 import dev.holdfast.gateway.activity.GatewayMeters;
@@ -37,6 +36,7 @@ import dev.holdfast.gateway.tls.TlsSettings;
 import dev.holdfast.gateway.transport.ClientPipelineConfigurer;
 import dev.holdfast.gateway.warmup.WarmUp;
 import dev.holdfast.gateway.warmup.WarmUpSettings;
+import dev.holdfast.tls.ClientBundles;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -232,7 +232,8 @@ public class DataPlane {
     }
 
     @Bean
-    ProtocolClients protocolClients(ConnectionPool pool, GatewaySettings settings, ClientBundles bundles) { return new ProtocolClients(pool, settings.upstream().connectTimeout(), bundles);
+    ProtocolClients protocolClients(ConnectionPool pool, GatewaySettings settings, ClientBundles bundles) {
+        return new ProtocolClients(pool, settings.upstream().connectTimeout(), bundles);
     }
 
     /** Prevents Spring Cloud Gateway from creating its own client and pool, for filters that no request reaches. */

@@ -78,7 +78,7 @@ class ArchitectureTest {
                     "dev.holdfast.gateway.http",
                     "dev.holdfast.gateway.transport",
                     "dev.holdfast.gateway.warmup",
-"dev.holdfast.gateway.workaround",
+                    "dev.holdfast.gateway.workaround",
                     "dev.holdfast.gateway.overload",
                     "dev.holdfast.gateway.ratelimit",
                     "dev.holdfast.gateway.retry",

@@ -1,36 +1,37 @@
 package dev.holdfast.gateway;
 
-import io.netty.channel.Channel;
-import dev.holdfast.model.topology.ClusterSettings;
-import reactor.netty.Connection;
-import reactor.netty.DisposableServer;
-import java.time.Duration;
-import dev.holdfast.model.network.Endpoint;
-import java.nio.file.Files;
-import io.netty.handler.codec.http2.Http2StreamChannel;
-import reactor.netty.http.HttpProtocol;
-import reactor.netty.http.server.HttpServer;
-import java.util.List;
-import reactor.netty.resources.LoopResources;
-import reactor.core.publisher.Mono;
-import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.traffic.NodeProtocol;
-import dev.holdfast.model.traffic.NodeTls;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
-import javax.net.ssl.SSLException;
-import org.springframework.boot.ssl.SslBundle;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslHandler;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.holdfast.testing.TestCertificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.testing.TestCertificate;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.SslBundle;
+import reactor.core.publisher.Mono;
+import reactor.netty.Connection;
+import reactor.netty.DisposableServer;
 import reactor.netty.http.Http2SslContextSpec;
+import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.server.HttpServer;
+import reactor.netty.resources.LoopResources;
 
 /** Tests HTTP/1.1 and HTTP/2 over TLS toward a node that requires a client certificate. */
 class ClientCertificateIT {
@@ -60,8 +61,11 @@ class ClientCertificateIT {
             gateway.redeclare(settings(NodeProtocol.H2, server, "client-shop"));
             assertThat(gateway.get("/").body()).isEqualTo("HTTP/2.0 CN=first");
             assertThat(gateway.post("/", "order").body()).isEqualTo("HTTP/2.0 CN=first");
-            assertThat(HttpClient.newConnection().websocket().uri(gateway.url("/socket"))
-                            .handle((in, out) -> in.receive().asString()).blockFirst(TIMEOUT))
+            assertThat(HttpClient.newConnection()
+                            .websocket()
+                            .uri(gateway.url("/socket"))
+                            .handle((in, out) -> in.receive().asString())
+                            .blockFirst(TIMEOUT))
                     .isEqualTo("HTTP/1.1 CN=first");
 
             Files.writeString(file, renewed.certificate() + renewed.privateKey());
@@ -69,24 +73,31 @@ class ClientCertificateIT {
 
             gateway.redeclare(settings(NodeProtocol.H2, server, "web"));
             assertThat(gateway.get("/").body()).contains("tls.clientBundle web is not configured");
-            await().until(() -> gateway.activity().nodeView(new NodeId("secure")).outstanding() == 0);
+            await().until(() ->
+                    gateway.activity().nodeView(new NodeId("secure")).outstanding() == 0);
             gateway.redeclare(settings(NodeProtocol.H2, server, null));
-            assertThat(gateway.get("/").statusCode()).as("without a client certificate").isEqualTo(502);
+            assertThat(gateway.get("/").statusCode())
+                    .as("without a client certificate")
+                    .isEqualTo(502);
             gateway.redeclare(settings(NodeProtocol.H2, first, "client-shop"));
-            assertThat(gateway.get("/").statusCode()).as("with an untrusted node").isEqualTo(502);
+            assertThat(gateway.get("/").statusCode())
+                    .as("with an untrusted node")
+                    .isEqualTo(502);
         } finally {
             node.disposeNow();
         }
     }
 
     private static ClusterSettings settings(NodeProtocol protocol, TestCertificate trusted, @Nullable String bundle) {
-        NodeTls tls = new NodeTls(Optional.empty(), true, Optional.of(trusted.certificate()), Optional.ofNullable(bundle));
+        NodeTls tls =
+                new NodeTls(Optional.empty(), true, Optional.of(trusted.certificate()), Optional.ofNullable(bundle));
         return TestSettings.withLongTimeouts(true).withProtocol(protocol).withTls(Optional.of(tls));
     }
 
     private static DisposableServer startNode(SslBundle bundle) throws SSLException {
         SslContext tls = Http2SslContextSpec.forServer(bundle.getManagers().getKeyManagerFactory())
-                .configure(context -> context.clientAuth(ClientAuth.REQUIRE).trustManager(bundle.getManagers().getTrustManagerFactory()))
+                .configure(context -> context.clientAuth(ClientAuth.REQUIRE)
+                        .trustManager(bundle.getManagers().getTrustManagerFactory()))
                 .sslContext();
         return HttpServer.create()
                 .runOn(THREADS)
@@ -95,8 +106,11 @@ class ClientCertificateIT {
                 .secure(secured -> secured.sslContext(tls))
                 .handle((request, response) -> {
                     Channel channel = ((Connection) request).channel();
-                    SslHandler handler = (channel instanceof Http2StreamChannel ? channel.parent() : channel).pipeline().get(SslHandler.class);
-                    Mono<String> peer = Mono.fromCallable(() -> request.protocol() + " " + handler.engine().getSession().getPeerPrincipal());
+                    SslHandler handler = (channel instanceof Http2StreamChannel ? channel.parent() : channel)
+                            .pipeline()
+                            .get(SslHandler.class);
+                    Mono<String> peer = Mono.fromCallable(() -> request.protocol() + " "
+                            + handler.engine().getSession().getPeerPrincipal());
                     return request.uri().equals("/socket")
                             ? response.sendWebsocket((in, out) -> out.sendString(peer))
                             : response.sendString(request.receive().asString().then(peer));

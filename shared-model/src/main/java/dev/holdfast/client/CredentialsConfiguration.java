@@ -1,8 +1,8 @@
 package dev.holdfast.client;
 
-import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.tls.InternalTls;
 import dev.holdfast.tls.InternalTlsSettings;
 import dev.holdfast.tls.ServerNames;
@@ -42,10 +42,12 @@ public class CredentialsConfiguration {
     }
 
     @Bean
-ClientBundles clientBundles(ObjectProvider<SslBundles> bundles) { return bundles.stream().findFirst().map(ClientBundles::new).orElse(ClientBundles.NONE); }
+    ClientBundles clientBundles(ObjectProvider<SslBundles> bundles) {
+        return bundles.stream().findFirst().map(ClientBundles::new).orElse(ClientBundles.NONE);
+    }
 
-@Bean
-Credentials credentials(
+    @Bean
+    Credentials credentials(
             TokenDirectory tokens,
             InternalTlsSettings settings,
             ObjectProvider<SslBundles> bundles,

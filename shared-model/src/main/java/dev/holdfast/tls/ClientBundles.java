@@ -1,15 +1,15 @@
 package dev.holdfast.tls;
 
+import dev.holdfast.model.traffic.NodeTls;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManagerFactory;
-import java.util.Map;
-import dev.holdfast.model.traffic.NodeTls;
-import java.util.Optional;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
 
 /**
  * Holds the client certificates that clusters may present to their nodes. Only SSL bundles whose names start with
@@ -32,7 +32,8 @@ public final class ClientBundles {
     public ClientBundles(SslBundles bundles) {
         for (String name : bundles.getBundleNames()) {
             if (name.startsWith(NodeTls.CLIENT_BUNDLE_PREFIX)) {
-                Consumer<SslBundle> load = bundle -> keysByName.put(name, bundle.getManagers().getKeyManagerFactory());
+                Consumer<SslBundle> load =
+                        bundle -> keysByName.put(name, bundle.getManagers().getKeyManagerFactory());
                 bundles.addBundleUpdateHandler(name, load);
                 load.accept(bundles.getBundle(name));
             }
@@ -48,7 +49,9 @@ public final class ClientBundles {
         KeyManagerFactory keys = keysByName.get(name);
         if (keys == null) {
             throw new NoSuchSslBundleException(
-                    name, "tls.clientBundle " + name + " is not configured in this process; set spring.ssl.bundle.pem." + name);
+                    name,
+                    "tls.clientBundle " + name + " is not configured in this process; set spring.ssl.bundle.pem."
+                            + name);
         }
         return keys;
     }

@@ -205,10 +205,8 @@ final class GatewayBenchmark extends Benchmark {
         try (ProxyProcess servers = ProxyProcess.backendServers(data, nodes);
                 RunningQuickstart quickstart = RunningQuickstart.start(
                         data.resolve("holdfast"), RunningQuickstart.freePorts(), "--no-database");
-                ProxyProcess spring =
-                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.ALL);
-                ProxyProcess route =
-                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.NONE);
+                ProxyProcess spring = ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.ALL);
+                ProxyProcess route = ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.NONE);
                 ProxyProcess haproxy = ProxyProcess.haproxy(data, nodes);
                 ProxyProcess nginx = ProxyProcess.nginx(data, nodes)) {
             declare(quickstart, nodes, List.of("local"));

@@ -74,10 +74,8 @@ final class NodeKillBenchmark extends Benchmark {
                         data.resolve("holdfast"), RunningQuickstart.freePorts(), "--no-database");
                 ProxyUnderTest haproxy = new ThirdPartyProxy(ProxyProcess.haproxy(data, addresses(quickstart)));
                 ProxyUnderTest nginx = new ThirdPartyProxy(ProxyProcess.nginx(data, addresses(quickstart)));
-                ProxyUnderTest spring = new ThirdPartyProxy(ProxyProcess.springCloudGateway(
-                        data,
-                        addresses(quickstart),
-                        ProxyProcess.Features.ALL))) {
+                ProxyUnderTest spring = new ThirdPartyProxy(
+                        ProxyProcess.springCloudGateway(data, addresses(quickstart), ProxyProcess.Features.ALL))) {
             List<ProxyUnderTest> proxies = List.of(new HoldfastProxy(quickstart), haproxy, nginx, spring);
             for (ProxyUnderTest proxy : proxies) {
                 try (OpenLoopLoad load = OpenLoopLoad.start(proxy.url())) {

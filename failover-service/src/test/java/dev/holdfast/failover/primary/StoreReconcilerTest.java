@@ -1,6 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.storecluster.StoreAgents;
@@ -150,18 +150,18 @@ class StoreReconcilerTest {
     }
 
     @Test
-void isNotReadyWithoutTheConsensusSystem() {
-register.available = false;
+    void isNotReadyWithoutTheConsensusSystem() {
+        register.available = false;
 
-runUntil(() -> first.reconciler.status().consensusError().isPresent(), first);
+        runUntil(() -> first.reconciler.status().consensusError().isPresent(), first);
 
-FailoverReadiness readiness = first.reconciler.status().readiness().orElseThrow();
-assertThat(readiness.status()).isEqualTo(FailoverReadiness.Status.NOT_READY);
-assertThat(readiness.summary()).contains("no quorum");
-}
+        FailoverReadiness readiness = first.reconciler.status().readiness().orElseThrow();
+        assertThat(readiness.status()).isEqualTo(FailoverReadiness.Status.NOT_READY);
+        assertThat(readiness.summary()).contains("no quorum");
+    }
 
-@Test
-void sendsNoCommandWithoutTheConsensusSystem() {
+    @Test
+    void sendsNoCommandWithoutTheConsensusSystem() {
         List<AgentCommand> before = clusters.agent(B).commands();
         register.available = false;
         clusters.agent(A).crash();

@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.workaround.PoolEviction;
 import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.transport.AddressWatcher;
+import dev.holdfast.gateway.workaround.PoolEviction;
 import dev.holdfast.gateway.workaround.PooledConnectionCodec;
 import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.ChannelOption;

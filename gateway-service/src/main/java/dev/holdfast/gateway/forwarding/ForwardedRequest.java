@@ -125,8 +125,7 @@ public final class ForwardedRequest {
         this.executor = channel.isRegistered() ? channel.eventLoop() : GlobalEventExecutor.INSTANCE;
         this.upgrade = subrequest == null && !hasBody && isUpgrade(received.version(), headers);
         this.privateConnections = PrivateConnections.of(channel, headers);
-        Duration deadline =
-                GrpcTimeout.parse(protocol().isHttp2() ? headers.getFirst(GrpcTimeout.HEADER) : null);
+        Duration deadline = GrpcTimeout.parse(protocol().isHttp2() ? headers.getFirst(GrpcTimeout.HEADER) : null);
         this.grpcTimeout = deadline.compareTo(limits.streamIdleTimeout()) < 0 ? deadline : limits.streamIdleTimeout();
     }
 

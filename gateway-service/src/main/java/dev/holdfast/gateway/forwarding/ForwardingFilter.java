@@ -12,7 +12,6 @@ import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.traffic.NodeProtocol;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.TooLongFrameException;
 import java.io.IOException;

@@ -1,29 +1,27 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.tls.ClientBundles;
-import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.api.problem.ProblemException;
-import io.netty.handler.ssl.SslContext;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import reactor.netty.http.Http2SslContextSpec;
-import reactor.netty.http.Http11SslContextSpec;
-import dev.holdfast.tls.ClientBundles.ResolvedTls;
-import org.springframework.boot.ssl.NoSuchSslBundleException;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.tls.ClientBundles.ResolvedTls;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
+import reactor.netty.http.Http11SslContextSpec;
+import reactor.netty.http.Http2SslContextSpec;
 import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.tcp.SslProvider;
@@ -39,9 +37,9 @@ public final class ProtocolClients {
     private final Clients http1;
     private final Clients http2;
     private final ClientBundles bundles;
-private final LoadingCache<TlsKey, Clients> secure;
+    private final LoadingCache<TlsKey, Clients> secure;
 
-private record TlsKey(ResolvedTls tls, boolean http2) {}
+    private record TlsKey(ResolvedTls tls, boolean http2) {}
 
     /** The clients for one protocol. They differ in the connections that they use; see {@link ConnectionPool}. */
     record Clients(HttpClient forRetryable, HttpClient forNonRetryable, HttpClient unpooled) {
@@ -53,7 +51,7 @@ private record TlsKey(ResolvedTls tls, boolean http2) {}
 
     /** @param handshakeTimeout timeout of the TLS handshake with a node */
     public ProtocolClients(ConnectionPool pool, Duration handshakeTimeout, ClientBundles bundles) {
-this.bundles = bundles;
+        this.bundles = bundles;
         this.pool = pool;
         this.http1 = new Clients(pool.retryableClient(), pool.forNonRetryable(), pool.unpooledClient());
         // No client opens a connection per stream, so a recently used connection has to suffice.
@@ -70,13 +68,20 @@ this.bundles = bundles;
      *
      * @throws ProblemException if this gateway lacks the cluster's client certificate
      */
-Clients of(ClusterSettings settings) { return of(settings, settings.protocol().isHttp2()); }
+    Clients of(ClusterSettings settings) {
+        return of(settings, settings.protocol().isHttp2());
+    }
 
-private Clients of(ClusterSettings settings, boolean useHttp2) {
-if (!settings.protocol().usesTls()) { return useHttp2 ? http2 : http1; }
-try { return secure.get(new TlsKey(bundles.resolve(settings.tls().orElse(NodeTls.DEFAULT)), useHttp2)); }
-catch (NoSuchSslBundleException e) { throw new ProblemException(ProblemCode.BAD_GATEWAY, "The cluster's " + e.getMessage() + "."); }
-}
+    private Clients of(ClusterSettings settings, boolean useHttp2) {
+        if (!settings.protocol().usesTls()) {
+            return useHttp2 ? http2 : http1;
+        }
+        try {
+            return secure.get(new TlsKey(bundles.resolve(settings.tls().orElse(NodeTls.DEFAULT)), useHttp2));
+        } catch (NoSuchSslBundleException e) {
+            throw new ProblemException(ProblemCode.BAD_GATEWAY, "The cluster's " + e.getMessage() + ".");
+        }
+    }
 
     /** Returns the client for upgrade requests, which always use a new HTTP/1.1 connection. */
     HttpClient forUpgrades(ClusterSettings settings) {
@@ -85,24 +90,30 @@ catch (NoSuchSslBundleException e) { throw new ProblemException(ProblemCode.BAD_
 
     /** Returns a client that uses only the given private connections. */
     HttpClient forPrivate(ClusterSettings settings, PrivateConnections privateConnections) {
-var shared = of(settings).unpooled().configuration();
-HttpClient client = pool.pooledClient(privateConnections.pool()).protocol(shared.protocols());
-SslProvider tls = shared.sslProvider();
-return tls == null ? client : client.secure(tls);
-}
+        var shared = of(settings).unpooled().configuration();
+        HttpClient client = pool.pooledClient(privateConnections.pool()).protocol(shared.protocols());
+        SslProvider tls = shared.sslProvider();
+        return tls == null ? client : client.secure(tls);
+    }
 
-private static SslContext newContext(TlsKey key) throws SSLException {
-NodeTls tls = key.tls().settings();
-SslProvider.GenericSslContextSpec<SslContextBuilder> spec = key.http2() ? Http2SslContextSpec.forClient() : Http11SslContextSpec.forClient();
-return spec.configure(context -> {
-key.tls().keys().ifPresent(context::keyManager);
-tls.ca().ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(StandardCharsets.UTF_8))));
-if (!tls.verify()) { context.trustManager(InsecureTrustManagerFactory.INSTANCE); }
-}).sslContext();
-}
+    private static SslContext newContext(TlsKey key) throws SSLException {
+        NodeTls tls = key.tls().settings();
+        SslProvider.GenericSslContextSpec<SslContextBuilder> spec =
+                key.http2() ? Http2SslContextSpec.forClient() : Http11SslContextSpec.forClient();
+        return spec.configure(context -> {
+                    key.tls().keys().ifPresent(context::keyManager);
+                    tls.ca()
+                            .ifPresent(ca -> context.trustManager(
+                                    new ByteArrayInputStream(ca.getBytes(StandardCharsets.UTF_8))));
+                    if (!tls.verify()) {
+                        context.trustManager(InsecureTrustManagerFactory.INSTANCE);
+                    }
+                })
+                .sslContext();
+    }
 
-private Clients newTlsClients(TlsKey key, Duration handshakeTimeout) throws SSLException {
-NodeTls tls = key.tls().settings();
+    private Clients newTlsClients(TlsKey key, Duration handshakeTimeout) throws SSLException {
+        NodeTls tls = key.tls().settings();
         SslProvider provider = SslProvider.builder()
                 .sslContext(newContext(key))
                 .handshakeTimeout(handshakeTimeout)
@@ -113,6 +124,8 @@ NodeTls tls = key.tls().settings();
                     handler.engine().setSSLParameters(parameters);
                 })
                 .build();
-        return key.http2() ? http2.with(client -> client.protocol(HttpProtocol.H2).secure(provider)) : http1.with(client -> client.secure(provider));
+        return key.http2()
+                ? http2.with(client -> client.protocol(HttpProtocol.H2).secure(provider))
+                : http1.with(client -> client.secure(provider));
     }
 }

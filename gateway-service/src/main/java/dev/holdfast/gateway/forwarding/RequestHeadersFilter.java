@@ -6,7 +6,6 @@ import dev.holdfast.gateway.client.TrustedAddresses;
 import dev.holdfast.gateway.http.HopByHopHeaders;
 import dev.holdfast.gateway.http.RequestRules;
 import dev.holdfast.gateway.http.RequestTarget;
-import dev.holdfast.model.traffic.NodeProtocol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.holdfast.gateway.workaround;
 
-import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,6 +9,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -105,7 +105,9 @@ public final class ConnectionCloseHandler extends ChannelDuplexHandler {
                 HttpUtil.setTransferEncodingChunked(response, false);
             }
         }
-        if (!(message instanceof LastHttpContent) || (message instanceof HttpResponse head && head.status().codeClass() == HttpStatusClass.INFORMATIONAL)) {
+        if (!(message instanceof LastHttpContent)
+                || (message instanceof HttpResponse head
+                        && head.status().codeClass() == HttpStatusClass.INFORMATIONAL)) {
             var _ = context.write(message, promise);
             return;
         }

@@ -1,48 +1,46 @@
 package dev.holdfast.gateway.workaround;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.holdfast.gateway.TestNode;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
-import java.util.concurrent.CompletableFuture;
-import reactor.netty.Connection;
-import reactor.netty.resources.ConnectionProvider;
-import reactor.netty.DisposableServer;
-import java.time.Duration;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.EventLoopGroup;
-import reactor.core.publisher.Flux;
 import io.netty.handler.codec.http.HttpClientCodec;
-import reactor.netty.http.HttpProtocol;
-import reactor.netty.http.server.HttpServer;
-import java.net.InetAddress;
-import io.netty.channel.IoHandlerFactory;
-import java.util.List;
-import reactor.netty.resources.LoopResources;
-import org.springframework.mock.http.server.reactive.MockServerHttpResponse;
-import reactor.core.publisher.Mono;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import org.junit.jupiter.api.Test;
-import dev.holdfast.gateway.TestNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import io.netty.buffer.Unpooled;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import io.netty.channel.socket.ChannelInputShutdownEvent;
-import org.springframework.http.server.reactive.ChannelSendOperator;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.mock.http.server.reactive.MockServerHttpResponse;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.netty.Connection;
+import reactor.netty.DisposableServer;
+import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.server.HttpServer;
+import reactor.netty.resources.ConnectionProvider;
+import reactor.netty.resources.LoopResources;
 import reactor.netty.tcp.TcpServer;
 
 /** Runs the libraries without the workarounds. If a test fails after an upgrade, remove the workaround that it names. */
@@ -63,23 +61,30 @@ class WorkaroundsStillNeededTest {
         assumeTrue(Epoll.isAvailable(), "epoll exists only on Linux");
 
         assertThat(writesAfterHalfClose(HalfCloseSafeEpoll.newFactory())).isTrue();
-        assertThat(writesAfterHalfClose(EpollIoHandler.newFactory())).as("remove HalfCloseSafeEpoll").isFalse();
+        assertThat(writesAfterHalfClose(EpollIoHandler.newFactory()))
+                .as("remove HalfCloseSafeEpoll")
+                .isFalse();
     }
 
     @Test
     void clientTakesEarlyHintsForTheFinalResponse() {
         HttpClient client = clientOfRawServer("HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 204 No Content\r\n\r\n");
 
-        assertThat(client.get().response().map(response -> response.status().code()).block(TIMEOUT))
+        assertThat(client.get()
+                        .response()
+                        .map(response -> response.status().code())
+                        .block(TIMEOUT))
                 .as("remove the filtering of interim responses from ResponseHandler")
                 .isEqualTo(103);
     }
 
     @Test
     void clientReportsMalformedBodyWithParserException() {
-        HttpClient client = clientOfRawServer("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\nsize\r\n");
+        HttpClient client =
+                clientOfRawServer("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\nsize\r\n");
 
-        assertThatThrownBy(() -> client.get().responseContent().aggregate().asString().block(TIMEOUT))
+        assertThatThrownBy(() ->
+                        client.get().responseContent().aggregate().asString().block(TIMEOUT))
                 .as("remove the check for malformed content from ResponseHandler")
                 .isInstanceOf(IllegalArgumentException.class);
     }
@@ -101,7 +106,9 @@ class WorkaroundsStillNeededTest {
 
         connection.writeInbound(Unpooled.copiedBuffer("surplus", US_ASCII));
 
-        assertThat(connection.isOpen() && connection.inboundMessages().isEmpty()).as("remove PooledConnectionCodec").isTrue();
+        assertThat(connection.isOpen() && connection.inboundMessages().isEmpty())
+                .as("remove PooledConnectionCodec")
+                .isTrue();
         connection.finishAndReleaseAll();
     }
 
@@ -110,9 +117,13 @@ class WorkaroundsStillNeededTest {
         CompletableFuture<Channel> socket = new CompletableFuture<>();
         HttpClient pooled = HttpClient.create(ConnectionProvider.create("persistence", 1))
                 .doOnChannelInit((observer, channel, address) -> socket.complete(channel));
-        Mono<String> clientAddress = clientOfHttp2Server(pooled, (request, response) ->
-                        response.sendString(Mono.just(String.valueOf(request.remoteAddress()))))
-                .get().responseContent().aggregate().asString();
+        Mono<String> clientAddress = clientOfHttp2Server(
+                        pooled,
+                        (request, response) -> response.sendString(Mono.just(String.valueOf(request.remoteAddress()))))
+                .get()
+                .responseContent()
+                .aggregate()
+                .asString();
         String first = clientAddress.block(TIMEOUT);
 
         Connection.from(socket.join()).markPersistent(false);
@@ -129,12 +140,19 @@ class WorkaroundsStillNeededTest {
     }
 
     private HttpClient clientOfHttp2Server(HttpClient client, TestNode.Behavior behavior) {
-        servers.add(HttpServer.create().runOn(THREADS).host("127.0.0.1").protocol(HttpProtocol.H2C).handle(behavior).bindNow());
+        servers.add(HttpServer.create()
+                .runOn(THREADS)
+                .host("127.0.0.1")
+                .protocol(HttpProtocol.H2C)
+                .handle(behavior)
+                .bindNow());
         return client.runOn(THREADS).protocol(HttpProtocol.H2C).remoteAddress(servers.getLast()::address);
     }
 
     private HttpClient clientOfRawServer(String response) {
-        servers.add(TcpServer.create().runOn(THREADS).host("127.0.0.1")
+        servers.add(TcpServer.create()
+                .runOn(THREADS)
+                .host("127.0.0.1")
                 .handle((in, out) -> in.receive().concatMap(request -> out.sendString(Mono.just(response))))
                 .bindNow());
         return HttpClient.newConnection().runOn(THREADS).remoteAddress(servers.getLast()::address);
@@ -152,7 +170,8 @@ class WorkaroundsStillNeededTest {
                 peer.setSoTimeout((int) TIMEOUT.toMillis());
                 peer.shutdownOutput();
                 await().atMost(TIMEOUT).until(channel::isInputShutdown);
-                ChannelFuture write = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[16 << 20])).addListener(ChannelFutureListener.CLOSE);
+                ChannelFuture write = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[16 << 20]))
+                        .addListener(ChannelFutureListener.CLOSE);
                 group.submit(() -> {}).sync();
                 peer.getInputStream().transferTo(OutputStream.nullOutputStream());
                 return write.await().isSuccess();

@@ -1,12 +1,12 @@
 package dev.holdfast.health.observer;
 
-import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.health.probe.NettyProber;
 import dev.holdfast.health.probe.Prober;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
+import dev.holdfast.tls.ClientBundles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.SplittableRandom;
@@ -61,8 +61,15 @@ class ObserverConfiguration {
     }
 
     @Bean
-    NettyProber prober(LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker, ClientBundles bundles) { return new NettyProber(
-                probeLoops, checkLoop, System::nanoTime, Clock.systemUTC(), heartbeatTracker::latestNodeHeartbeats, bundles);
+    NettyProber prober(
+            LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker, ClientBundles bundles) {
+        return new NettyProber(
+                probeLoops,
+                checkLoop,
+                System::nanoTime,
+                Clock.systemUTC(),
+                heartbeatTracker::latestNodeHeartbeats,
+                bundles);
     }
 
     @Bean

@@ -1,10 +1,10 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.model.check.GrpcCheck;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.tls.ClientBundles;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpHeaders;

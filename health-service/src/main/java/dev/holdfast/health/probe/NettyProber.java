@@ -1,8 +1,5 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
-import dev.holdfast.tls.ClientBundles.ResolvedTls;
-import org.springframework.boot.ssl.NoSuchSslBundleException;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
@@ -11,6 +8,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
+import dev.holdfast.tls.ClientBundles;
 import io.netty.handler.codec.DecoderException;
 import java.net.ConnectException;
 import java.net.PortUnreachableException;
@@ -22,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -55,7 +54,8 @@ public final class NettyProber implements Prober {
             Scheduler timers,
             LongSupplier nanoClock,
             InstantSource clock,
-            Supplier<Map<NodeId, Heartbeat>> heartbeats, ClientBundles bundles) {
+            Supplier<Map<NodeId, Heartbeat>> heartbeats,
+            ClientBundles bundles) {
         this.nanoClock = nanoClock;
         this.clock = clock;
         this.timers = timers;
@@ -166,7 +166,8 @@ public final class NettyProber implements Prober {
             case ConnectException _, PortUnreachableException _ ->
                 new ProbeOutput(ProbeOutcome.REFUSED, "connection refused");
             case UnknownHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "the host name does not resolve");
-            case SSLException _, NoSuchSslBundleException _ -> ProbeOutput.unexpected("TLS failed: " + failure.getMessage());
+            case SSLException _, NoSuchSslBundleException _ ->
+                ProbeOutput.unexpected("TLS failed: " + failure.getMessage());
             // The decoder throws one of these two for data that is not HTTP.
             case DecoderException _, IllegalArgumentException _ ->
                 ProbeOutput.unexpected("malformed response: " + failure.getMessage());

@@ -1,10 +1,10 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.tls.ClientBundles;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -35,14 +35,19 @@ final class SocketConnector {
     private final TcpClient plain;
     private final TlsClients<TcpClient> secure;
 
-    SocketConnector(LoopResources loops, ClientBundles bundles) { this(loops, bundles, TcpClient.newConnection().resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)));
+    SocketConnector(LoopResources loops, ClientBundles bundles) {
+        this(
+                loops,
+                bundles,
+                TcpClient.newConnection().resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)));
     }
 
     /** @param client supplies the name resolver */
     SocketConnector(LoopResources loops, ClientBundles bundles, TcpClient client) {
         plain = client.runOn(loops, NATIVE);
 
-        secure = new TlsClients<>(plain.runOn(sharedLoops(loops), NATIVE)::secure, TcpSslContextSpec::forClient, bundles);
+        secure = new TlsClients<>(
+                plain.runOn(sharedLoops(loops), NATIVE)::secure, TcpSslContextSpec::forClient, bundles);
     }
 
     /**

@@ -1,12 +1,11 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.tls.ClientBundles.ResolvedTls;
-import org.springframework.boot.ssl.NoSuchSslBundleException;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.tls.ClientBundles.ResolvedTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;
@@ -42,13 +41,13 @@ final class TlsClients<C> {
     private final Function<Consumer<SslContextSpec>, C> clientFactory;
     private final Supplier<GenericSslContextSpec<SslContextBuilder>> spec;
     private final ClientBundles bundles;
-private final Map<ContextKey, SslContext> contextCache = new ConcurrentHashMap<>();
+    private final Map<ContextKey, SslContext> contextCache = new ConcurrentHashMap<>();
     private final SslContext trusted;
     private final SslContext insecure;
     private final C verifying;
     private final C unverifying;
 
-private record ContextKey(ResolvedTls tls, boolean verify) {}
+    private record ContextKey(ResolvedTls tls, boolean verify) {}
 
     /**
      * @param clientFactory creates a client with the given TLS configuration
@@ -56,8 +55,9 @@ private record ContextKey(ResolvedTls tls, boolean verify) {}
      */
     TlsClients(
             Function<Consumer<SslContextSpec>, C> clientFactory,
-            Supplier<GenericSslContextSpec<SslContextBuilder>> spec, ClientBundles bundles) {
-this.bundles = bundles;
+            Supplier<GenericSslContextSpec<SslContextBuilder>> spec,
+            ClientBundles bundles) {
+        this.bundles = bundles;
         this.clientFactory = clientFactory;
         this.spec = spec;
         this.trusted = buildContext(spec.get());
@@ -94,19 +94,26 @@ this.bundles = bundles;
     /** A resumed session skips certificate verification, so each distinct configuration needs its own session cache. */
     private SslContext contextFor(NodeTls tls, boolean verify) {
         if (tls.equals(NodeTls.DEFAULT)) {
-            return verify ? trusted : insecure; }
-ContextKey key = new ContextKey(bundles.resolve(tls), verify);
-SslContext existing = contextCache.get(key);
+            return verify ? trusted : insecure;
+        }
+        ContextKey key = new ContextKey(bundles.resolve(tls), verify);
+        SslContext existing = contextCache.get(key);
         if (existing != null) {
             return existing;
         }
         if (contextCache.size() >= MAX_CACHED_CONTEXTS) {
             contextCache.clear();
         }
-        return contextCache.computeIfAbsent(key, absent -> buildContext(spec.get().configure(context -> {
-key.tls().keys().ifPresent(context::keyManager);
-if (verify) { tls.ca().ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(UTF_8)))); } else { context.trustManager(InsecureTrustManagerFactory.INSTANCE); }
-})));
+        return contextCache.computeIfAbsent(
+                key,
+                absent -> buildContext(spec.get().configure(context -> {
+                    key.tls().keys().ifPresent(context::keyManager);
+                    if (verify) {
+                        tls.ca().ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(UTF_8))));
+                    } else {
+                        context.trustManager(InsecureTrustManagerFactory.INSTANCE);
+                    }
+                })));
     }
 
     private static SslContext buildContext(GenericSslContextSpec<SslContextBuilder> spec) {

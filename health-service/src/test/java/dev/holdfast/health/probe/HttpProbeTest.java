@@ -1,6 +1,5 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.check.HealthCheck;
@@ -8,6 +7,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.tls.ClientBundles;
 import io.netty.resolver.AddressResolver;
 import io.netty.resolver.AddressResolverGroup;
 import io.netty.resolver.InetNameResolver;
@@ -36,7 +36,8 @@ class HttpProbeTest {
     void followsChangedRecordAndSurvivesDnsOutage() {
         LoopResources loops = LoopResources.create("test-probes", 1, true);
         HttpProbe http = new HttpProbe(
-                new SocketConnector(loops, ClientBundles.NONE, TcpClient.newConnection().resolver(new Resolvers())),
+                new SocketConnector(
+                        loops, ClientBundles.NONE, TcpClient.newConnection().resolver(new Resolvers())),
                 ConnectionPool.withSystemLimit());
         DisposableServer old = serve("127.0.0.1", 0);
         DisposableServer moved = serve("127.0.0.2", old.port());

@@ -1,8 +1,7 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -17,6 +16,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.tls.ClientBundles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -57,8 +57,8 @@ class NettyProberIT {
     /** Timeout for servers that respond, allowing for a busy machine. */
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
-    private final NettyProber prober =
-            new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
+    private final NettyProber prober = new NettyProber(
+            LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
 
     @TempDir
     private Path directory;

@@ -1,6 +1,5 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +14,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresServer;
+import dev.holdfast.tls.ClientBundles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -56,7 +56,12 @@ class PostgresProbeIT {
     }
 
     private final NettyProber prober = new NettyProber(
-            LOOPS, Schedulers.fromExecutorService(TIMERS), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
+            LOOPS,
+            Schedulers.fromExecutorService(TIMERS),
+            System::nanoTime,
+            Clock.systemUTC(),
+            Map::of,
+            ClientBundles.NONE);
 
     @AfterAll
     static void disposeLoops() {

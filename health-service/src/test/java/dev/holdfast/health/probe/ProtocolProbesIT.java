@@ -1,6 +1,5 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.testing.FreePort;
+import dev.holdfast.tls.ClientBundles;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
@@ -60,8 +60,8 @@ class ProtocolProbesIT {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-    private final NettyProber prober =
-            new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
+    private final NettyProber prober = new NettyProber(
+            LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, ClientBundles.NONE);
 
     private final List<AutoCloseable> opened = new ArrayList<>();
 

@@ -1,34 +1,31 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.tls.ClientBundles;
-import java.time.Clock;
-import java.util.function.Function;
-import com.sun.net.httpserver.HttpsServer;
-import java.util.Map;
-import dev.holdfast.testing.MutualTlsServer;
-import dev.holdfast.model.health.ProbeResult;
-import reactor.core.scheduler.Schedulers;
-import org.springframework.boot.ssl.SslBundle;
-import dev.holdfast.testing.TestCertificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import com.sun.net.httpserver.HttpsServer;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.testing.MutualTlsServer;
+import dev.holdfast.testing.TestCertificate;
+import dev.holdfast.tls.ClientBundles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -41,6 +38,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
+import reactor.core.scheduler.Schedulers;
 import reactor.netty.Connection;
 import reactor.netty.resources.LoopResources;
 import reactor.netty.tcp.TcpClient;
@@ -73,7 +73,8 @@ class TlsClientsIT {
         plain = TcpClient.newConnection().runOn(LOOPS).host("127.0.0.1").port(server.getLocalPort());
         clients = new TlsClients<>(
                 plain::secure,
-                () -> TcpSslContextSpec.forClient().configure(tls -> tls.trustManager(keys.certificate())), ClientBundles.NONE);
+                () -> TcpSslContextSpec.forClient().configure(tls -> tls.trustManager(keys.certificate())),
+                ClientBundles.NONE);
     }
 
     private void accept() {
@@ -141,21 +142,39 @@ class TlsClientsIT {
     }
 
     @Test
-void presentsTheClientCertificateOfTheCluster() throws Exception {
-TestCertificate certificate = TestCertificate.generate("observer", "dns:observer");
-SslBundle bundle = certificate.bundleTrusting(certificate);
-HttpsServer node = MutualTlsServer.start(bundle);
-NettyProber prober = new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of, new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)));
-HealthCheck check = HoldfastJson.yamlMapper().readValue("{type: HTTPS, tlsVerify: false, timeout: 20s}", HealthCheck.class);
-Function<Optional<String>, ProbeResult> probe = name -> prober.probeOnNewConnection(new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), new Endpoint("127.0.0.1", node.getAddress().getPort()), check, new NodeTls(Optional.empty(), true, Optional.empty(), name))).blockOptional(TIMEOUT).orElseThrow();
-try {
-assertThat(probe.apply(Optional.of("client-shop")).outcome().isSuccess()).isTrue();
-assertThat(probe.apply(Optional.empty()).outcome().isSuccess()).isFalse();
-assertThat(probe.apply(Optional.of("client-other")).detail()).startsWith("TLS failed: tls.clientBundle client-other");
-} finally { node.stop(0); }
-}
+    void presentsTheClientCertificateOfTheCluster() throws Exception {
+        TestCertificate certificate = TestCertificate.generate("observer", "dns:observer");
+        SslBundle bundle = certificate.bundleTrusting(certificate);
+        HttpsServer node = MutualTlsServer.start(bundle);
+        NettyProber prober = new NettyProber(
+                LOOPS,
+                Schedulers.parallel(),
+                System::nanoTime,
+                Clock.systemUTC(),
+                Map::of,
+                new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)));
+        HealthCheck check =
+                HoldfastJson.yamlMapper().readValue("{type: HTTPS, tlsVerify: false, timeout: 20s}", HealthCheck.class);
+        Function<Optional<String>, ProbeResult> probe = name -> prober.probeOnNewConnection(new CheckTarget(
+                        new NodeId("shop-1"),
+                        new ClusterId("shop"),
+                        new Endpoint("127.0.0.1", node.getAddress().getPort()),
+                        check,
+                        new NodeTls(Optional.empty(), true, Optional.empty(), name)))
+                .blockOptional(TIMEOUT)
+                .orElseThrow();
+        try {
+            assertThat(probe.apply(Optional.of("client-shop")).outcome().isSuccess())
+                    .isTrue();
+            assertThat(probe.apply(Optional.empty()).outcome().isSuccess()).isFalse();
+            assertThat(probe.apply(Optional.of("client-other")).detail())
+                    .startsWith("TLS failed: tls.clientBundle client-other");
+        } finally {
+            node.stop(0);
+        }
+    }
 
-private boolean accepts(String fields) {
+    private boolean accepts(String fields) {
         return accepts(fields, NodeTls.DEFAULT);
     }
 

@@ -45,7 +45,10 @@ public final class PoolerValidator {
                             .isPresent(),
                     prefix + "tls.ca",
                     "must contain one or more PEM-encoded certificates");
-violations.addIf(pooler.tls().flatMap(NodeTls::clientBundle).isPresent(), prefix + "tls.clientBundle", "applies only to the nodes of HTTP clusters; remove it");
+            violations.addIf(
+                    pooler.tls().flatMap(NodeTls::clientBundle).isPresent(),
+                    prefix + "tls.clientBundle",
+                    "applies only to the nodes of HTTP clusters; remove it");
         }
     }
 

@@ -12,7 +12,6 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
-import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.NodeTls;
 import java.net.URI;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.holdfast.region.synchronization;
 
-import dev.holdfast.tls.ClientBundles;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.tls.ClientBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -23,7 +23,8 @@ class SynchronizationConfiguration {
     }
 
     @Bean
-    SynchronizationHookClient synchronizationHookClient(ClientBundles bundles) { return new SynchronizationHookClient(bundles);
+    SynchronizationHookClient synchronizationHookClient(ClientBundles bundles) {
+        return new SynchronizationHookClient(bundles);
     }
 
     @Bean

@@ -1,12 +1,10 @@
 package dev.holdfast.region.synchronization;
 
-import dev.holdfast.tls.ClientBundles;
-import javax.net.ssl.KeyManagerFactory;
-import dev.holdfast.tls.ClientBundles.ResolvedTls;
-import org.springframework.boot.ssl.NoSuchSslBundleException;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.region.synchronization.JoiningNode.HookRequest;
+import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.tls.ClientBundles.ResolvedTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -23,12 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
@@ -52,9 +52,11 @@ final class SynchronizationHookClient implements AutoCloseable {
     private static final int MAX_CACHED_CLIENTS = 100;
 
     private final Map<ResolvedTls, HttpClient> clients = new ConcurrentHashMap<>();
-private final ClientBundles bundles;
+    private final ClientBundles bundles;
 
-SynchronizationHookClient(ClientBundles bundles) { this.bundles = bundles; }
+    SynchronizationHookClient(ClientBundles bundles) {
+        this.bundles = bundles;
+    }
 
     /** Calls the hook once, within its timeout. Failures are returned as a result, not thrown. */
     Result call(HookRequest hook) throws InterruptedException {
@@ -63,7 +65,8 @@ SynchronizationHookClient(ClientBundles bundles) { this.bundles = bundles; }
                     .timeout(hook.timeout())
                     .header("User-Agent", "holdfast-synchronization")
                     .build();
-            HttpResponse<InputStream> response = clientFor(bundles.resolve(hook.tls().orElse(NodeTls.DEFAULT)))
+            HttpResponse<InputStream> response = clientFor(
+                            bundles.resolve(hook.tls().orElse(NodeTls.DEFAULT)))
                     .send(request, HttpResponse.BodyHandlers.ofInputStream());
             // Closing the stream early discards a body that can be long or endless.
             response.body().close();
@@ -126,7 +129,12 @@ SynchronizationHookClient(ClientBundles bundles) { this.bundles = bundles; }
     private static SSLContext newContext(ResolvedTls tls) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(tls.keys().map(KeyManagerFactory::getKeyManagers).orElse(null), tls.settings().verify() ? trustManagers(tls.settings().ca()) : new TrustManager[] {new TrustAllManager()}, null);
+            context.init(
+                    tls.keys().map(KeyManagerFactory::getKeyManagers).orElse(null),
+                    tls.settings().verify()
+                            ? trustManagers(tls.settings().ca())
+                            : new TrustManager[] {new TrustAllManager()},
+                    null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("TLS is not available in this JVM", e);

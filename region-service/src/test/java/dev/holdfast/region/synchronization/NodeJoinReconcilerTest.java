@@ -1,6 +1,5 @@
 package dev.holdfast.region.synchronization;
 
-import dev.holdfast.tls.ClientBundles;
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.healthy;
@@ -22,6 +21,7 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.InstrumentedStore;
+import dev.holdfast.tls.ClientBundles;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;

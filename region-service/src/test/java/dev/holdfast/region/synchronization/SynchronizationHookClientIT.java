@@ -1,16 +1,14 @@
 package dev.holdfast.region.synchronization;
 
-import dev.holdfast.tls.ClientBundles;
-import dev.holdfast.testing.MutualTlsServer;
-import org.springframework.boot.ssl.SslBundle;
-import dev.holdfast.testing.TestCertificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.testing.MutualTlsServer;
+import dev.holdfast.testing.TestCertificate;
+import dev.holdfast.tls.ClientBundles;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
 
 /** Uses a synchronized node that serves TLS with a self-signed certificate for shop.internal. */
 class SynchronizationHookClientIT {
@@ -109,21 +109,21 @@ class SynchronizationHookClientIT {
     }
 
     @Test
-void presentsTheClientCertificateOfTheCluster() throws Exception {
-TestCertificate own = TestCertificate.generate("client", "ip:127.0.0.1");
-SslBundle bundle = own.bundleTrusting(own);
-node.stop(0);
-node = MutualTlsServer.start(bundle);
-NodeTls tls = new NodeTls(Optional.empty(), true, Optional.of(own.certificate()), Optional.of("client-shop"));
-assertThat(callHook("127.0.0.1", tls).detail()).contains("client-shop is not configured");
+    void presentsTheClientCertificateOfTheCluster() throws Exception {
+        TestCertificate own = TestCertificate.generate("client", "ip:127.0.0.1");
+        SslBundle bundle = own.bundleTrusting(own);
+        node.stop(0);
+        node = MutualTlsServer.start(bundle);
+        NodeTls tls = new NodeTls(Optional.empty(), true, Optional.of(own.certificate()), Optional.of("client-shop"));
+        assertThat(callHook("127.0.0.1", tls).detail()).contains("client-shop is not configured");
 
-hooks.close();
-hooks = new SynchronizationHookClient(new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)));
+        hooks.close();
+        hooks = new SynchronizationHookClient(new ClientBundles(new DefaultSslBundleRegistry("client-shop", bundle)));
 
-assertThat(callHook("127.0.0.1", tls).isSynchronized()).isTrue();
-}
+        assertThat(callHook("127.0.0.1", tls).isSynchronized()).isTrue();
+    }
 
-private SynchronizationHookClient.Result callHook(String host, NodeTls tls) throws InterruptedException {
+    private SynchronizationHookClient.Result callHook(String host, NodeTls tls) throws InterruptedException {
         return hooks.call(new JoiningNode.HookRequest(
                 new Endpoint(host, node.getAddress().getPort()),
                 "/ready",

@@ -7,12 +7,16 @@ public enum NodeProtocol {
     /** HTTP/1.1 over TLS. */
     HTTPS,
     /** Cleartext HTTP/2 with prior knowledge. */
-H2C,
-/** HTTP/2 over TLS, negotiated with ALPN. */
-H2;
+    H2C,
+    /** HTTP/2 over TLS, negotiated with ALPN. */
+    H2;
 
-public boolean usesTls() { return this == HTTPS || this == H2; }
+    public boolean usesTls() {
+        return this == HTTPS || this == H2;
+    }
 
-/** Returns whether this is HTTP/2, which gRPC requires. */
-public boolean isHttp2() { return this == H2C || this == H2; }
+    /** Returns whether this is HTTP/2, which gRPC requires. */
+    public boolean isHttp2() {
+        return this == H2C || this == H2;
+    }
 }

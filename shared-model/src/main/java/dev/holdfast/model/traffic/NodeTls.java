@@ -19,9 +19,14 @@ public record NodeTls(
         Optional<@Size(max = 253) @Pattern(regexp = NAME, message = NAME_MESSAGE) String> serverName,
         Boolean verify,
         Optional<@Size(max = 65_536) String> ca,
-Optional<@Pattern(regexp = CLIENT_BUNDLE_PREFIX + "[a-z0-9-]{1,56}", message = "must be the lower-case name of an SSL bundle that starts with \"client-\"") String> clientBundle) {
+        Optional<
+                        @Pattern(
+                                regexp = CLIENT_BUNDLE_PREFIX + "[a-z0-9-]{1,56}",
+                                message = "must be the lower-case name of an SSL bundle that starts with \"client-\"")
+                        String>
+                clientBundle) {
 
-public static final String CLIENT_BUNDLE_PREFIX = "client-";
+    public static final String CLIENT_BUNDLE_PREFIX = "client-";
 
     /** Matches a host name that can be sent with SNI. */
     public static final String NAME =
@@ -32,8 +37,11 @@ public static final String CLIENT_BUNDLE_PREFIX = "client-";
     public static final NodeTls DEFAULT = new NodeTls(Optional.empty(), true, Optional.empty());
 
     public NodeTls {
-        verify = requireNonNullElse(verify, true); }
+        verify = requireNonNullElse(verify, true);
+    }
 
-/** Creates settings without a client certificate. */
-public NodeTls(Optional<String> serverName, Boolean verify, Optional<String> ca) { this(serverName, verify, ca, Optional.empty()); }
+    /** Creates settings without a client certificate. */
+    public NodeTls(Optional<String> serverName, Boolean verify, Optional<String> ca) {
+        this(serverName, verify, ca, Optional.empty());
+    }
 }

@@ -24,12 +24,21 @@ public record StoreStatus(
     private static final String COMPONENT = "store";
 
     /** Returns whether the store could fail over now, which also requires the consensus system. */
-public Optional<FailoverReadiness> readiness() {
-return nodeReadiness().map(nodes -> consensusError.isEmpty() ? nodes : new FailoverReadiness(FailoverReadiness.Status.NOT_READY, nodes.dataLoss(), nodes.candidate(),
-"No node can be promoted until the primary record is available: " + consensusError.get(), nodes.conditions(), nodes.failureDomains()));
-}
+    public Optional<FailoverReadiness> readiness() {
+        return nodeReadiness()
+                .map(nodes -> consensusError.isEmpty()
+                        ? nodes
+                        : new FailoverReadiness(
+                                FailoverReadiness.Status.NOT_READY,
+                                nodes.dataLoss(),
+                                nodes.candidate(),
+                                "No node can be promoted until the primary record is available: "
+                                        + consensusError.get(),
+                                nodes.conditions(),
+                                nodes.failureDomains()));
+    }
 
-private Optional<FailoverReadiness> nodeReadiness() {
+    private Optional<FailoverReadiness> nodeReadiness() {
         return record.map(known -> new FailoverDecider().readiness(observation.toSnapshot(known.primary())));
     }
 
