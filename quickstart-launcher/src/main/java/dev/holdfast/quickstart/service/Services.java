@@ -106,6 +106,7 @@ public final class Services {
         List<String> options = new ArrayList<>(List.of(
                 "-Xms64m",
                 "-Xmx384m",
+                "-XX:NewRatio=3",
                 "-XX:+UseCompactObjectHeaders",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-AOTReplayTraining"));
