@@ -7899,7 +7899,8 @@ components:
           - "HTTP1"
           - "HTTPS"
           - "H2C"
-          description: "Protocol from the gateways to the nodes. gRPC requires `H2C`. Defaults to `HTTP1`."
+          - "H2"
+          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
         check:
           $ref: "#/components/schemas/HealthCheck"
           description: "Health check. Defaults to a `POSTGRESQL` check for PostgreSQL clusters, otherwise an `HTTP` check."
@@ -10694,6 +10695,9 @@ components:
         ca:
           type: "string"
           description: "Trusted CA certificates in PEM format. Defaults to the JVM's trust store."
+        clientBundle:
+          type: "string"
+          description: "Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none."
     NodeTrafficView:
       type: "object"
       properties:
@@ -13621,7 +13625,7 @@ components:
           description: "Reason that no action is taken despite a fault."
         readiness:
           $ref: "#/components/schemas/FailoverReadiness"
-          description: "Whether the nodes could fail over now. Does not cover etcd or the Kubernetes API."
+          description: "Whether the store could fail over now, which also requires etcd or the Kubernetes API."
         problems:
           type: "array"
           items:
