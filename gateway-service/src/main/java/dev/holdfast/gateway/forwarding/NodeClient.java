@@ -1,5 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
+import reactor.netty.transport.AddressUtils;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.gateway.forwarding.ProtocolClients.Clients;
 import dev.holdfast.gateway.http.RequestTarget;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -12,6 +14,7 @@ import org.reactivestreams.Publisher;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.NettyDataBufferFactory;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.support.Netty4HeadersAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.NettyOutbound;
@@ -60,10 +63,9 @@ public final class NodeClient {
 
     private Mono<Void> send(ForwardedRequest request, Attempt attempt, HttpClient client) {
         String method = request.exchange().getRequest().getMethod().name();
-        return client.request(HttpMethod.valueOf(method))
-                // Reactor Netty 1.3.9 rejects host names with underscores in uri(URI), but not in uri(String).
-                .uri(attempt.origin()
-                        + RequestTarget.forwardedTarget(request.exchange().getRequest()))
+Endpoint node = attempt.target().address();
+// An absolute URI would be parsed with a regular expression on every request.
+return client.remoteAddress(() -> AddressUtils.createUnresolved(node.host(), node.port())).request(HttpMethod.valueOf(method)).uri(RequestTarget.forwardedTarget(request.exchange().getRequest()))
                 .send((head, body) -> write(request, attempt, head, body))
                 .responseConnection((response, connection) -> {
                     attempt.recordResponse(response, connection);
@@ -79,7 +81,7 @@ public final class NodeClient {
         HttpHeaders upstreamHeaders = head.requestHeaders();
         // Remove the HTTP client's default headers, which the original request did not contain.
         upstreamHeaders.clear();
-        headers.filter(received.getHeaders(), request.exchange()).forEach(upstreamHeaders::set);
+        headers.write(request, new org.springframework.http.HttpHeaders(new Netty4HeadersAdapter(upstreamHeaders)));
         // Forward Host even if the client lists it as a hop-by-hop header.
         upstreamHeaders.set(HttpHeaderNames.HOST, received.getHeaders().getFirst(HttpHeaderNames.HOST.toString()));
         if (request.isUpgrade()) {

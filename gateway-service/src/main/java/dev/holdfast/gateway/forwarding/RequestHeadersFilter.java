@@ -61,23 +61,27 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
 
     @Override
     public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
-        ForwardedRequest forwarded = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
-        HttpHeaders upstream = forwarded.hasPreparedHeaders()
-                ? copyExcept(headers, HopByHopHeaders::isAlwaysHopByHop)
-                : sanitize(exchange.getRequest());
+HttpHeaders upstream = new HttpHeaders();
+write(exchange.getRequiredAttribute(ClusterWebFilter.REQUEST), upstream);
+return upstream;
+}
+
+/** Adds the headers for a node to the empty {@code upstream}. */
+void write(ForwardedRequest forwarded, HttpHeaders upstream) {
+ServerHttpRequest request = forwarded.exchange().getRequest();
+if (forwarded.hasPreparedHeaders()) { copy(request.getHeaders(), upstream, HopByHopHeaders::isAlwaysHopByHop); } else { sanitize(request, upstream); }
         // NodeClient adds it again if it waits for the node.
         upstream.remove(HttpHeaders.EXPECT);
         upstream.remove(ExplainHeadersFilter.REQUEST_HEADER);
         if (forwarded.protocol().isHttp2()) {
             // gRPC servers require this header, and the gateway does accept trailers.
-            upstream.set(HttpHeaders.TE, "trailers");
-        }
-        return upstream;
+            upstream.set(HttpHeaders.TE, "trailers"); }
     }
 
     /** Returns the request with the headers for nodes, and those that still control how it is forwarded. */
     public ServerHttpRequest prepare(ServerHttpRequest request) {
-        HttpHeaders prepared = sanitize(request);
+        HttpHeaders prepared = new HttpHeaders();
+sanitize(request, prepared);
         for (String name : CONTROL_HEADERS) {
             List<String> values = request.getHeaders().get(name);
             if (values != null) {
@@ -100,26 +104,22 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
                 + proxy.forwardedHost(request.getHeaders().getFirst(HttpHeaders.HOST));
     }
 
-    private HttpHeaders sanitize(ServerHttpRequest request) {
+    private void sanitize(ServerHttpRequest request, HttpHeaders upstream) {
         HttpHeaders headers = request.getHeaders();
         HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
         boolean fromTrustedProxy = ClientAddress.isFromTrustedProxy(request, trusted);
         HopByHopHeaders hopByHop = HopByHopHeaders.of(headers.getOrEmpty(HttpHeaders.CONNECTION));
-        HttpHeaders upstream =
-                copyExcept(headers, name -> hopByHop.contains(name) || isDropped(name, fromTrustedProxy));
+        copy(headers, upstream, name -> hopByHop.contains(name) || isDropped(name, fromTrustedProxy));
         addForwardedHeaders(
                 upstream, new ProxyHeaders(headers, fromTrustedProxy), request, received.connectionScheme());
-        return upstream;
     }
 
-    private static HttpHeaders copyExcept(HttpHeaders headers, Predicate<String> excluded) {
-        HttpHeaders copy = new HttpHeaders();
-        headers.forEach((name, values) -> {
+    private static void copy(HttpHeaders from, HttpHeaders to, Predicate<String> excluded) { from.forEach((name, values) -> {
             if (!excluded.test(name)) {
-                copy.addAll(name, values);
+                to.addAll(name, values);
             }
         });
-        return copy;
+        
     }
 
     /** Many servers treat {@code _} and {@code -} in header names as equivalent, so both forms are dropped. */
