@@ -17,6 +17,8 @@ routes:
     allowHttp: true
   - host: social.example.com
     pathPrefix: /metrics
+    filters:
+      - SetResponseHeader=Strict-Transport-Security, max-age=31536000; includeSubDomains
     response: {status: 403}
 check: {path: /health}
 nodes:

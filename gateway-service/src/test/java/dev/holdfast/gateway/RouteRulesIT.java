@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** Runs each allowed predicate and filter in a gateway, and combines them with its other features. */
@@ -176,11 +177,31 @@ class RouteRulesIT {
         declare("""
                 {pathPrefix: /dot, filters: [SetPath=/a/./b]},
                 {pathPrefix: /relative, filters: ['RewritePath=^/, x']},
-                {predicates: ['Path=/header/{id}'], filters: ['SetRequestHeader=A, {id}']}""");
+                {predicates: ['Path=/header/{id}'], filters: ['SetRequestHeader=A, {id}', 'SetResponseHeader=A, {id}']}""");
 
         assertThat(List.of("/dot", "/relative", "/header/a%07b"))
                 .allSatisfy(path -> assertThat(send("GET " + path)).startsWith("HTTP/1.1 400"));
         assertThat(node.requestCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"StripPrefix=1", "RewritePath=^/app/?, /"})
+    void rewritesOnlyTheLiteralSpellingOfThePrefix(String filter) {
+        declare("{pathPrefix: /app/, filters: ['" + filter + "']}");
+
+        assertThat(List.of("/app%2Fa", "//app/a", "/app;v=1/a"))
+                .allSatisfy(path -> assertThat(send("GET " + path)).startsWith("HTTP/1.1 400"));
+        assertThat(send("GET /app")).endsWith("GET /");
+        assertThat(send("GET /%61pp/a")).endsWith("GET /a");
+    }
+
+    @Test
+    void appliesRulesToHostWithUnderscore() {
+        declare("{filters: [StripPrefix], cors: {allowedOrigins: ['*']}}");
+        try (RawClient client = new RawClient(gateway)) {
+            client.send(RawClient.lines("GET /a/b HTTP/1.1", "Host: a_b", "Origin: http://c", "Connection: close", ""));
+            assertThat(client.readAll()).contains("Allow-Origin: *").endsWith("GET /b");
+        }
     }
 
     /** An unanchored search is quadratic, which exceeds the budget long before it takes noticeable time. */
@@ -298,6 +319,7 @@ class RouteRulesIT {
                 .startsWith("HTTP/1.1 200")
                 .contains("Allow-" + origin, "Allow-Methods: PUT", "Max-Age: 1800");
         assertThat(send("PUT /", "Origin: https://other.example")).startsWith("HTTP/1.1 403");
+        assertThat(send("PUT /", "Origin: http://shop.example:99999999999")).startsWith("HTTP/1.1 403");
         assertThat(send("PUT /", "Origin: null")).startsWith("HTTP/1.1 403");
         assertThat(node.requestCount()).isZero();
 

@@ -1,9 +1,8 @@
 package dev.holdfast.gateway.forwarding;
 
-import reactor.netty.transport.AddressUtils;
-import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.gateway.forwarding.ProtocolClients.Clients;
 import dev.holdfast.gateway.http.RequestTarget;
+import dev.holdfast.model.network.Endpoint;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -21,6 +20,7 @@ import reactor.netty.NettyOutbound;
 import reactor.netty.channel.AbortedException;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientRequest;
+import reactor.netty.transport.AddressUtils;
 
 /** Sends attempts to nodes, using the cluster's protocol. */
 public final class NodeClient {
@@ -63,9 +63,11 @@ public final class NodeClient {
 
     private Mono<Void> send(ForwardedRequest request, Attempt attempt, HttpClient client) {
         String method = request.exchange().getRequest().getMethod().name();
-Endpoint node = attempt.target().address();
-// An absolute URI would be parsed with a regular expression on every request.
-return client.remoteAddress(() -> AddressUtils.createUnresolved(node.host(), node.port())).request(HttpMethod.valueOf(method)).uri(RequestTarget.forwardedTarget(request.exchange().getRequest()))
+        Endpoint node = attempt.target().address();
+        // An absolute URI would be parsed with a regular expression on every request.
+        return client.remoteAddress(() -> AddressUtils.createUnresolved(node.host(), node.port()))
+                .request(HttpMethod.valueOf(method))
+                .uri(RequestTarget.forwardedTarget(request.exchange().getRequest()))
                 .send((head, body) -> write(request, attempt, head, body))
                 .responseConnection((response, connection) -> {
                     attempt.recordResponse(response, connection);

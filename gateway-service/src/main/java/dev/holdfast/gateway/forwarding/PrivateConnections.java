@@ -51,7 +51,9 @@ public final class PrivateConnections {
     static @Nullable PrivateConnections of(Channel channel, HttpHeaders headers) {
         Channel connection = channel instanceof Http2StreamChannel ? channel.parent() : channel;
         PrivateConnections existing = connection.attr(ATTRIBUTE).get();
-        if (existing != null || !headers.containsHeader(HttpHeaders.AUTHORIZATION) || headers.getOrEmpty(HttpHeaders.AUTHORIZATION).stream()
+        if (existing != null
+                || !headers.containsHeader(HttpHeaders.AUTHORIZATION)
+                || headers.getOrEmpty(HttpHeaders.AUTHORIZATION).stream()
                         .noneMatch(PrivateConnections::isConnectionBased)) {
             return existing;
         }

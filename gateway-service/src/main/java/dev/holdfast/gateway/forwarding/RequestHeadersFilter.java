@@ -61,27 +61,32 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
 
     @Override
     public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
-HttpHeaders upstream = new HttpHeaders();
-write(exchange.getRequiredAttribute(ClusterWebFilter.REQUEST), upstream);
-return upstream;
-}
+        HttpHeaders upstream = new HttpHeaders();
+        write(exchange.getRequiredAttribute(ClusterWebFilter.REQUEST), upstream);
+        return upstream;
+    }
 
-/** Adds the headers for a node to the empty {@code upstream}. */
-void write(ForwardedRequest forwarded, HttpHeaders upstream) {
-ServerHttpRequest request = forwarded.exchange().getRequest();
-if (forwarded.hasPreparedHeaders()) { copy(request.getHeaders(), upstream, HopByHopHeaders::isAlwaysHopByHop); } else { sanitize(request, upstream); }
+    /** Adds the headers for a node to the empty {@code upstream}. */
+    void write(ForwardedRequest forwarded, HttpHeaders upstream) {
+        ServerHttpRequest request = forwarded.exchange().getRequest();
+        if (forwarded.hasPreparedHeaders()) {
+            copy(request.getHeaders(), upstream, HopByHopHeaders::isAlwaysHopByHop);
+        } else {
+            sanitize(request, upstream);
+        }
         // NodeClient adds it again if it waits for the node.
         upstream.remove(HttpHeaders.EXPECT);
         upstream.remove(ExplainHeadersFilter.REQUEST_HEADER);
         if (forwarded.protocol().isHttp2()) {
             // gRPC servers require this header, and the gateway does accept trailers.
-            upstream.set(HttpHeaders.TE, "trailers"); }
+            upstream.set(HttpHeaders.TE, "trailers");
+        }
     }
 
     /** Returns the request with the headers for nodes, and those that still control how it is forwarded. */
     public ServerHttpRequest prepare(ServerHttpRequest request) {
         HttpHeaders prepared = new HttpHeaders();
-sanitize(request, prepared);
+        sanitize(request, prepared);
         for (String name : CONTROL_HEADERS) {
             List<String> values = request.getHeaders().get(name);
             if (values != null) {
@@ -114,12 +119,12 @@ sanitize(request, prepared);
                 upstream, new ProxyHeaders(headers, fromTrustedProxy), request, received.connectionScheme());
     }
 
-    private static void copy(HttpHeaders from, HttpHeaders to, Predicate<String> excluded) { from.forEach((name, values) -> {
+    private static void copy(HttpHeaders from, HttpHeaders to, Predicate<String> excluded) {
+        from.forEach((name, values) -> {
             if (!excluded.test(name)) {
                 to.addAll(name, values);
             }
         });
-        
     }
 
     /** Many servers treat {@code _} and {@code -} in header names as equivalent, so both forms are dropped. */

@@ -54,7 +54,8 @@ public final class ProblemResponseHandler implements WebExceptionHandler, Ordere
         if (problem.code() == ProblemCode.INTERNAL_ERROR) {
             log.error("{} {} failed", request.getMethod(), request.getPath(), error);
         }
-        return write(exchange, problem);
+        // A response filter can fail as well. Spring skips commit actions after one has failed.
+        return write(exchange, problem).onErrorResume(ProblemException.class, e -> write(exchange, problem));
     }
 
     /**

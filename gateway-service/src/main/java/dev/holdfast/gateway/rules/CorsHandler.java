@@ -1,9 +1,12 @@
 package dev.holdfast.gateway.rules;
 
 import dev.holdfast.model.traffic.CorsPolicy;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.cors.CorsConfiguration;
@@ -17,6 +20,12 @@ import reactor.core.publisher.Mono;
 final class CorsHandler {
 
     private static final CorsProcessor PROCESSOR = new DefaultCorsProcessor();
+
+    private static final Pattern ORIGIN =
+            Pattern.compile("null|[a-z][a-z0-9+.-]*://([\\w.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?");
+
+    /** Disables the processor's own same-origin check, which knows no proxies and rejects hosts with underscores. */
+    private static final URI NO_ORIGIN = URI.create("none://origin.invalid:1/");
 
     private final CorsConfiguration configuration = new CorsConfiguration();
 
@@ -45,12 +54,27 @@ final class CorsHandler {
     boolean process(ServerWebExchange exchange, String ownOrigin) {
         ServerHttpRequest request = exchange.getRequest();
         ServerHttpResponse response = exchange.getResponse();
-        boolean allowed = ownOrigin.equalsIgnoreCase(request.getHeaders().getOrigin())
-                || PROCESSOR.process(configuration, exchange);
+        boolean allowed = isAllowed(exchange, ownOrigin);
         HttpHeaders decided = HttpHeaders.copyOf(response.getHeaders());
         response.getHeaders().remove(HttpHeaders.VARY);
         response.beforeCommit(() -> Mono.fromRunnable(() -> replaceHeaders(response.getHeaders(), decided)));
         return allowed && !CorsUtils.isPreFlightRequest(request);
+    }
+
+    private boolean isAllowed(ServerWebExchange exchange, String ownOrigin) {
+        String origin = exchange.getRequest().getHeaders().getOrigin();
+        if (origin == null
+                || ownOrigin.equalsIgnoreCase(origin)
+                || ownOrigin.equalsIgnoreCase(origin + (origin.startsWith("https:") ? ":443" : ":80"))) {
+            return true;
+        }
+        if (!ORIGIN.matcher(origin).matches()) {
+            exchange.getResponse().setStatusCode(HttpStatus.FORBIDDEN);
+            return false;
+        }
+        return PROCESSOR.process(
+                configuration,
+                exchange.mutate().request(request -> request.uri(NO_ORIGIN)).build());
     }
 
     private static void replaceHeaders(HttpHeaders headers, HttpHeaders decided) {

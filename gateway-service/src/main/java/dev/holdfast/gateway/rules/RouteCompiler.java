@@ -94,10 +94,24 @@ public final class RouteCompiler {
         return CompiledRoute.of(all, weight);
     }
 
+    /** The index also matches other spellings of a prefix, which filters would split differently or not recognize. */
+    private static GatewayFilter requireLiteralPrefix(String pathPrefix) {
+        String prefix = pathPrefix.endsWith("/") ? pathPrefix : pathPrefix + "/";
+        return (exchange, chain) -> (exchange.getRequest().getURI().getRawPath() + "/").startsWith(prefix)
+                ? chain.filter(exchange)
+                : Mono.error(new ProblemException(
+                        ProblemCode.MALFORMED_REQUEST,
+                        "The path must start with exactly " + prefix + " on this route."));
+    }
+
     private CompiledRoute addFilters(CompiledRoute matching, Route route) {
         List<GatewayFilter> request = new ArrayList<>();
         List<GatewayFilter> response = new ArrayList<>();
         StringBuilder variant = new StringBuilder().append(route.predicates()).append(new TreeMap<>(route.nodes()));
+        if (route.filters().stream()
+                .anyMatch(rule -> RuleType.named(rule.name()).orElseThrow().rewritesPath())) {
+            request.add(requireLiteralPrefix(route.pathPrefix()));
+        }
         for (RouteRule rule : route.filters()) {
             RuleType type = RuleType.named(rule.name()).orElseThrow();
             GatewayFilter filter = factories.createFilter(type, type.arguments(rule));

@@ -109,7 +109,9 @@ public final class CompactRuntime {
         ExtractedService service = extractedService(module);
         Map<String, Object> isolated = new HashMap<>(settings);
         if (!module.equals(COMBINED.getFirst())) {
-            isolated.put("spring.config.location", "jar:file:" + path(module + ".jar") + "!/application.yaml,optional:file:./");
+            isolated.put(
+                    "spring.config.location",
+                    "jar:file:" + path(module + ".jar") + "!/application.yaml,optional:file:./");
             isolated.put(
                     "spring.autoconfigure.exclude",
                     COMBINED.stream()

@@ -72,6 +72,7 @@ final class RouteValidator {
                 !MEDIA_TYPE.matcher(response.contentType()).matches(),
                 field + ".contentType",
                 "must be a media type, such as text/plain;charset=UTF-8");
+        violations.addIf(response.body().indexOf(0) >= 0, field + ".body", "must not contain the NUL character");
         violations.addIf(
                 STATUSES_WITHOUT_BODY.contains(response.status())
                         && !response.body().isEmpty(),

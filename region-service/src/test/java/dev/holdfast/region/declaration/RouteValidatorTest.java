@@ -68,6 +68,8 @@ class RouteValidatorTest {
             {retries: {perTryTimeout: 1m}}                               | routes[0].retries.perTryTimeout | requestTimeout
             {cors: {allowedOrigins: ['*'], allowCredentials: true}}      | routes[0].cors.allowedOrigins | list the origins
             {fallback: {contentType: html}}                              | routes[0].fallback.contentType | media type
+            {response: {body: "\\0"}}                                    | routes[0].response.body | NUL
+            {predicates: ["Query=a\\0"]}                                 | routes[0].predicates[0] | control characters
             {response: {status: 204, body: a}}                           | routes[0].response.body | must be empty
             {predicates: [Query=a]}, {predicates: [Query=a]}             | routes[1] | duplicates routes[0]
             {predicates: [Query=b, Query=a]}                             | routes[0] | used by cluster other

@@ -115,6 +115,7 @@ public final class RouteRuleValidator {
                 "must have at most " + MAX_ARGUMENT_LENGTH + " characters (got " + argument.length() + ")");
         require(!argument.strip().startsWith("#{"), "must be a literal value, because expressions are not evaluated");
         require(argument.equals(argument.strip()), "must not start or end with white space");
+        require(argument.chars().noneMatch(Character::isISOControl), "must not contain control characters");
         List<String> elements = type.parse(argument);
         switch (type) {
             case REGEX -> RegexSyntax.compile(argument);

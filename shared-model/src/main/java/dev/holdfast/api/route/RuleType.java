@@ -99,6 +99,11 @@ public enum RuleType {
         return phase;
     }
 
+    /** Returns whether this filter changes the path. */
+    public boolean rewritesPath() {
+        return this == STRIP_PREFIX || this == PREFIX_PATH || this == SET_PATH || this == REWRITE_PATH;
+    }
+
     List<Parameter> parameters() {
         return parameters;
     }
