@@ -51,7 +51,7 @@ class CommandLineIT {
         String manifests = readExamples("examples/routes");
         String created = holdfast.run("apply -f -", manifests, 0).out();
         try {
-            assertThat(holdfast.run("apply -f -", manifests.replace("StripPrefix=1", "StripPrefix=one"), 1)
+            assertThat(holdfast.run("apply -f -", manifests.replace("StripPrefix=1", "StripPrefix=one"), 3)
                             .err())
                     .contains("routes[0].filters[0]", "must be a whole number");
             assertThat(holdfast.run("diff -f -", manifests, 0).out()).isEmpty();
