@@ -54,6 +54,10 @@ class GrpcIT {
 
     private static final Metadata.Key<String> COST = Metadata.Key.of("x-cost", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** Reactor Netty 1.3.9 does not allow this name in trailers. */
+    private static final Metadata.Key<String> RETRY_AFTER =
+            Metadata.Key.of("retry-after", Metadata.ASCII_STRING_MARSHALLER);
+
     private static final MethodDescriptor<HealthCheckRequest, HealthCheckResponse> QUIET =
             HealthGrpc.getCheckMethod().toBuilder()
                     .setFullMethodName("test.Quiet/Wait")
@@ -98,7 +102,7 @@ class GrpcIT {
         server.shutdownNow();
     }
 
-    /** Ends each call with an unannounced {@code x-cost} trailer. */
+    /** Ends each call with unannounced trailers. */
     private static final class CostTrailerInterceptor implements ServerInterceptor {
 
         @Override
@@ -109,6 +113,7 @@ class GrpcIT {
                         @Override
                         public void close(Status status, Metadata trailers) {
                             trailers.put(COST, "7");
+                            trailers.put(RETRY_AFTER, "5");
                             super.close(status, trailers);
                         }
                     },
@@ -133,6 +138,7 @@ class GrpcIT {
                 .check(checkRequest(""));
         assertThat(response.getStatus()).isEqualTo(ServingStatus.SERVING);
         assertThat(trailers.get().getAll(COST)).containsExactly("7");
+        assertThat(trailers.get().getAll(RETRY_AFTER)).containsExactly("5");
     }
 
     @Test

@@ -309,6 +309,25 @@ class HttpComplianceIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Connection: close", "Keep-Alive: timeout=5", "Upgrade: h2c", "X-Holdfast-Rejected: true"})
+    void dropsHopByHopTrailers(String trailer) {
+        respondWithTrailers(trailer, "X-Sum: 7");
+        assertThat(exchange(NEXT)).endsWith("2\r\nok\r\n0\r\nX-Sum: 7\r\n\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Cache-Control: no-store", "Retry-After: 5", "Date: Mon, 05 Jan 2026 10:00:00 GMT"})
+    void forwardsTrailersNamedLikeStandardHeaders(String trailer) {
+        respondWithTrailers(trailer, "X-Sum: 7");
+        assertThat(exchange(NEXT)).endsWith("2\r\nok\r\n0\r\n" + trailer + "\r\nX-Sum: 7\r\n\r\n");
+    }
+
+    private void respondWithTrailers(String first, String second) {
+        node.respondWith(RawClient.lines(
+                "HTTP/1.1 200 OK", "Transfer-Encoding: chunked", "", "2", "ok", "0", first, second, ""));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"X-Sum: 7", "Content-Length: 5", "Transfer-Encoding: gzip", "Host: i"})
     void acceptsRequestTrailersWithoutAddingThemToHeaders(String trailer) {
         String responses = exchange(

@@ -1,6 +1,5 @@
 package dev.holdfast.gateway.forwarding;
 
-import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_CONN_ATTR;
 
 import dev.holdfast.gateway.activity.NodeStats;
@@ -13,6 +12,7 @@ import dev.holdfast.gateway.transport.NodeConnection;
 import dev.holdfast.gateway.transport.RefusedStreamDetector;
 import dev.holdfast.gateway.transport.Tunnel;
 import dev.holdfast.gateway.workaround.ResponseHandler;
+import dev.holdfast.gateway.workaround.ResponseTrailersHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -205,7 +205,6 @@ final class Attempt implements ResponseHandler.Listener {
         }
         ServerWebExchange exchange = request.exchange();
         boolean rpc = request.protocol().isHttp2() && request.isMainRequest();
-        exchange.getAttributes().put(CLIENT_RESPONSE_ATTR, received.head());
         // Without a body to write, the headers also end the client's response.
         if (tunnel == null && !(rpc && isTrailersOnly(received.head()))) {
             exchange.getAttributes()
@@ -222,6 +221,11 @@ final class Attempt implements ResponseHandler.Listener {
                             && HttpHeaderNames.UPGRADE.contentEqualsIgnoreCase(header.getKey()))) {
                 response.getHeaders().add(header.getKey(), header.getValue());
             }
+        }
+        // CLIENT_RESPONSE_ATTR is not set, because the write filter would then copy the trailers too.
+        if (rpc || (request.isMainRequest() && headers.contains(HttpHeaderNames.TRANSFER_ENCODING))) {
+            ResponseTrailersHandler.forward(
+                    received.head(), ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest()));
         }
     }
 

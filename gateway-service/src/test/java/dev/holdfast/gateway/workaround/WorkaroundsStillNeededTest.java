@@ -101,6 +101,23 @@ class WorkaroundsStillNeededTest {
     }
 
     @Test
+    void serverOmitsTrailersNamedLikeStandardHeaders() {
+        HttpClient client = clientOfHttp2Server(
+                HttpClient.create(ConnectionProvider.create("trailers")),
+                (request, response) -> response.trailerHeaders(
+                                trailers -> trailers.set("x-first", "1").set("retry-after", "5"))
+                        .sendString(Flux.just("a", "b")));
+
+        assertThat(client.get()
+                        .response((head, body) -> body.then(head.trailerHeaders()))
+                        .blockLast(TIMEOUT)
+                        .names())
+                .as("remove ResponseTrailersHandler, and drop hop-by-hop trailers in a TrailerHeadersFilter")
+                .contains("x-first")
+                .doesNotContain("retry-after");
+    }
+
+    @Test
     void codecAcceptsDataOnAnIdleConnection() {
         EmbeddedChannel connection = new EmbeddedChannel(new HttpClientCodec());
 
