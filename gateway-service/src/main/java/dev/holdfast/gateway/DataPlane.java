@@ -41,8 +41,6 @@ import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -56,7 +54,6 @@ import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfigurati
 import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
 import org.springframework.cloud.gateway.config.GatewayAutoConfiguration;
 import org.springframework.cloud.gateway.filter.NettyWriteResponseFilter;
-import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.cloud.gateway.handler.FilteringWebHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -84,8 +81,6 @@ import reactor.netty.http.server.HttpServer;
     CompressionConfiguration.class
 })
 public class DataPlane {
-
-    private static final String HEADERS_FILTER_BEAN = "requestHeaders";
 
     @Bean
     ClusterWebFilter clusterWebFilter(
@@ -132,17 +127,6 @@ public class DataPlane {
     @Bean
     RequestHeadersFilter requestHeaders(GatewaySettings settings) {
         return new RequestHeadersFilter(settings.parseTrustedProxies());
-    }
-
-    /** Disables Spring Cloud Gateway's header filters, because {@link RequestHeadersFilter} replaces them. */
-    @Bean
-    static BeanFactoryPostProcessor disableDefaultHeadersFilters() {
-        return beans -> {
-            for (String name : beans.getBeanNamesForType(HttpHeadersFilter.class, true, false)) {
-                BeanDefinition filter = beans.getBeanDefinition(name);
-                filter.setAutowireCandidate(name.equals(HEADERS_FILTER_BEAN));
-            }
-        };
     }
 
     @Bean

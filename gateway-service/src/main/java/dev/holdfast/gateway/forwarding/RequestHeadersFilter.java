@@ -13,11 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
-import org.springframework.web.server.ServerWebExchange;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
@@ -25,7 +23,7 @@ import reactor.netty.http.server.HttpServerRequest;
  * {@code X-Forwarded-For}, {@code -Proto}, {@code -Host}, {@code -Port} and {@code Forwarded}. Incoming values of those
  * headers are dropped unless they come from a trusted proxy.
  */
-public final class RequestHeadersFilter implements HttpHeadersFilter {
+public final class RequestHeadersFilter {
 
     private static final String X_FORWARDED_PREFIX = "x-forwarded-";
 
@@ -57,13 +55,6 @@ public final class RequestHeadersFilter implements HttpHeadersFilter {
 
     public RequestHeadersFilter(TrustedAddresses trusted) {
         this.trusted = trusted;
-    }
-
-    @Override
-    public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
-        HttpHeaders upstream = new HttpHeaders();
-        write(exchange.getRequiredAttribute(ClusterWebFilter.REQUEST), upstream);
-        return upstream;
     }
 
     /** Adds the headers for a node to the empty {@code upstream}. */
