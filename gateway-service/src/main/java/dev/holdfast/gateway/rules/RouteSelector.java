@@ -33,6 +33,9 @@ public final class RouteSelector {
     /** The prefix of the attributes that hold a request's random number for each weight group. */
     private static final String DRAW = RouteSelector.class.getName() + ".draw.";
 
+    /** The attribute that holds the selected route. */
+    private static final String SELECTED = RouteSelector.class.getName() + ".selected";
+
     private static final Pattern DOT_SEGMENT =
             Pattern.compile("(/|%2f|%5c)(\\.|%2e){1,2}(/|%2f|%5c|;|%3b|$)", Pattern.CASE_INSENSITIVE);
 
@@ -53,11 +56,23 @@ public final class RouteSelector {
     }
 
     /**
-     * Returns the matching route, or null if there is none. Stores its path variables in the exchange.
+     * Returns the matching route, or null if there is none. Stores its path variables in the exchange. A request
+     * keeps its route, even if the routing table changes between two calls.
      *
      * @throws ProblemException if the path is ambiguous, or a predicate cannot be evaluated
      */
     public @Nullable RouteMatch select(ServerWebExchange exchange) {
+        RouteMatch match = exchange.getAttribute(SELECTED);
+        if (match == null) {
+            match = lookUp(exchange);
+            if (match != null) {
+                exchange.getAttributes().put(SELECTED, match);
+            }
+        }
+        return match;
+    }
+
+    private @Nullable RouteMatch lookUp(ServerWebExchange exchange) {
         ServerHttpRequest request = exchange.getRequest();
         String host = Objects.requireNonNullElse(request.getHeaders().getFirst(HttpHeaders.HOST), "");
         RoutingTable routes = table.get();
