@@ -5,7 +5,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Route;
+import dev.holdfast.model.traffic.RouteRule;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Holds the rate limit buckets of all clients of this gateway. Thread-safe. */
@@ -17,8 +20,14 @@ public final class ClientRateLimiter {
     private final Cache<Key, RateLimitBucket> buckets;
     private final LongSupplier nanoClock;
 
-    /** Changing a limit changes the route, and therefore starts new buckets. */
-    private record Key(Route route, String client) {}
+    /** A route keeps its buckets unless its ID, its limit or the requests that it matches change. */
+    private record Key(
+            Optional<String> id,
+            String host,
+            String pathPrefix,
+            List<RouteRule> predicates,
+            RateLimit limit,
+            String client) {}
 
     public ClientRateLimiter(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -34,7 +43,8 @@ public final class ClientRateLimiter {
     /** Acquires a permit for the client. Returns zero on success, or else the time until one is available. */
     public Duration tryAcquire(Route route, RateLimit limit, String client) {
         long now = nanoClock.getAsLong();
-        RateLimitBucket bucket = buckets.get(new Key(route, client), absent -> new RateLimitBucket(limit, now));
+        Key key = new Key(route.id(), route.host(), route.pathPrefix(), route.predicates(), limit, client);
+        RateLimitBucket bucket = buckets.get(key, absent -> new RateLimitBucket(limit, now));
         return Duration.ofNanos(bucket.tryAcquire(now));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Route;
+import dev.holdfast.model.traffic.RouteRule;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +75,19 @@ class RateLimitTest {
         assertThat(limiter.tryAcquire(new Route("*", "/other"), once, "a")).isZero();
         nanos.addAndGet(Duration.ofSeconds(2).toNanos());
         assertThat(limiter.tryAcquire(ROUTE, once, "a")).isZero();
+    }
+
+    @Test
+    void keepsBucketsWhenFiltersChange() {
+        ClientRateLimiter limiter = new ClientRateLimiter(nanos::get);
+        RateLimit once = limit(1, 1);
+        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isZero();
+
+        assertThat(limiter.tryAcquire(ROUTE.withFilters(List.of(RouteRule.parse("StripPrefix=1"))), once, "a"))
+                .isPositive();
+        assertThat(limiter.tryAcquire(ROUTE.withPredicates(List.of(RouteRule.parse("Method=GET"))), once, "a"))
+                .isZero();
+        assertThat(limiter.tryAcquire(ROUTE, limit(2, 2), "a")).isZero();
     }
 
     @Test
