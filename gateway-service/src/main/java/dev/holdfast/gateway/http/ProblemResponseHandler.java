@@ -12,11 +12,9 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
-import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
-import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebExceptionHandler;
@@ -96,25 +94,17 @@ public final class ProblemResponseHandler implements WebExceptionHandler, Ordere
     }
 
     private Mono<Void> write(ServerWebExchange exchange, ProblemException problem) {
-        ServerHttpResponse response = exchange.getResponse();
         byte[] body = json.writeValueAsBytes(Problem.of(problem.code(), problem.detail(), List.of(), Optional.empty()));
-        response.setRawStatusCode(problem.code().status());
-        HttpHeaders headers = response.getHeaders();
-        headers.clear();
-        headers.set(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
-        headers.setContentLength(body.length);
-        headers.set(HttpHeaders.CACHE_CONTROL, "no-store");
-        if (problem.code() == ProblemCode.REQUEST_TIMEOUT
-                || problem.code() == ProblemCode.MALFORMED_REQUEST
-                || exchange.getRequest().getHeaders().containsHeader(HttpHeaders.EXPECT)) {
-            // Further bytes would be the rest of an unread body or, from a client that sent Expect, the next request.
+        LocalResponse response = LocalResponse.start(exchange, problem.code().status());
+        HttpHeaders headers = response.headers();
+        if (problem.code() == ProblemCode.REQUEST_TIMEOUT || problem.code() == ProblemCode.MALFORMED_REQUEST) {
+            // Further bytes would be the rest of an unread body.
             headers.set(HttpHeaders.CONNECTION, "close");
         }
         if (problem instanceof RequestRejectedException rejected) {
             headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(rejected.retryAfterSeconds()));
             headers.set(RequestRejectedException.HEADER, "true");
         }
-        DataBuffer buffer = response.bufferFactory().wrap(body);
-        return response.writeWith(Mono.just(buffer));
+        return response.send(Problem.MEDIA_TYPE, body);
     }
 }
