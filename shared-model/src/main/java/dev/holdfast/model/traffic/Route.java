@@ -128,7 +128,9 @@ public record Route(
     public Optional<String> matchKey() {
         List<String> conditions =
                 predicates.stream().map(String::valueOf).sorted().toList();
-        String prefix = pathPrefix.replaceFirst("(?<=.)/$", "");
+        String prefix = pathPrefix.length() > 1 && pathPrefix.endsWith("/")
+                ? pathPrefix.substring(0, pathPrefix.length() - 1)
+                : pathPrefix;
         return hasWeight()
                 ? Optional.empty()
                 : Optional.of(host + prefix + (conditions.isEmpty() ? "" : " " + conditions));
