@@ -16,6 +16,8 @@ logging:
   level:
     # Logs a stack trace for each failed attempt, including those of the warm-up. Metrics and ejections report them.
     reactor.netty.http.client.HttpClientConnect: error
+    # Logs a stack trace for each failed TLS handshake, with the bytes of a plain request, which can hold credentials.
+    io.netty.handler.ssl.ApplicationProtocolNegotiationHandler: error
     # Warns of a deprecated annotation in Spring Cloud Gateway's own properties.
     org.hibernate.validator.internal.metadata.aggregated.CascadingMetaDataBuilder: error
 management:

@@ -28,9 +28,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class TlsIT {
 
@@ -180,6 +183,20 @@ class TlsIT {
                 assertThat(subject(socket)).isEqualTo(expected);
             }
         });
+    }
+
+    /** Netty 4.2.18 reports such a request with a dump of its bytes, which can include credentials. */
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void closesPlainHttpConnectionWithoutLogging(CapturedOutput output) throws Exception {
+        try (RawClient client = new RawClient(gateway)) {
+            client.send("GET / HTTP/1.1\r\nHost: shop.example\r\n\r\n");
+            assertThat(client.readAll()).doesNotContain("200 OK");
+        }
+        try (SSLSocket socket = connect("")) {
+            assertThat(sendRequest(socket)).isEqualTo("HTTP/1.1 200 OK");
+        }
+        assertThat(output).doesNotContain("WARN", "ERROR");
     }
 
     @Test
