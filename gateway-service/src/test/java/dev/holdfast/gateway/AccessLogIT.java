@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -131,6 +132,23 @@ class AccessLogIT {
         assertThat(lines(2))
                 .allMatch(line -> line.contains("node:node-2"))
                 .anyMatch(line -> line.contains("attempts:2"));
+    }
+
+    @Test
+    void countsRetryOnNewConnectionToSameNode() {
+        try (RawNode raw = new RawNode()) {
+            gateway.removeNode(node);
+            gateway.addNode("raw", raw.address());
+            gateway.get("/first");
+            AtomicBoolean closes = new AtomicBoolean(true);
+            raw.respondWith(request -> closes.getAndSet(false)
+                    ? new RawNode.Response("", true)
+                    : new RawNode.Response("HTTP/1.1 204 No Content\r\n\r\n", false));
+
+            gateway.get("/second");
+
+            assertThat(lines(2)).anyMatch(line -> line.contains("path:/second") && line.contains("attempts:2"));
+        }
     }
 
     @Test

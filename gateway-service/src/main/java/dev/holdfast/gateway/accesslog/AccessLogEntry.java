@@ -76,9 +76,9 @@ public final class AccessLogEntry {
         }
     }
 
-    /** Records the start of an attempt. The first one has the number 1. */
-    public void recordAttempt(NodeId target, int number) {
-        attempts = number;
+    /** Records the start of an attempt. Concurrent calls are allowed. */
+    public synchronized void recordAttempt(NodeId target) {
+        attempts++;
         if (nodeNanos < 0) {
             node = target.value();
         }

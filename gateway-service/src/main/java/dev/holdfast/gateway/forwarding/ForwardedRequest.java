@@ -323,9 +323,14 @@ public final class ForwardedRequest {
             currentAttempt = attempt;
         }
         attemptedNodes = attemptedNodes.with(attempt.target());
+        logAttempt(attempt);
+    }
+
+    /** Counts an attempt in the access log, or its repetition on a new connection. */
+    void logAttempt(Attempt attempt) {
         AccessLogEntry entry = AccessLogEntry.of(exchange);
         if (entry != null) {
-            entry.recordAttempt(attempt.target().id(), attemptedNodes.targets().size());
+            entry.recordAttempt(attempt.target().id());
         }
     }
 

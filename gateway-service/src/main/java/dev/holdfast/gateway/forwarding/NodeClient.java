@@ -46,6 +46,7 @@ public final class NodeClient {
     /** Resends the attempt on a new connection or, for HTTP/2, on a recently used one. */
     Mono<Void> sendOnNewConnection(ForwardedRequest request, Attempt attempt) {
         attempt.resetConnectionState();
+        request.logAttempt(attempt);
         return send(
                 request,
                 attempt,
