@@ -101,7 +101,7 @@ public final class SampleCluster {
                 }
                 lastResult = response.statusCode() + " from " + servedBy.orElse("no node") + ": " + response.body();
             } catch (IOException e) {
-                lastResult = e.toString();
+                lastResult = e + " (the quickstart does not support holdfast.gateway.tls)";
             }
             if (nanoClock.getAsLong() - deadline > 0) {
                 throw new IOException("no traffic reaches " + String.join(", ", missing)
