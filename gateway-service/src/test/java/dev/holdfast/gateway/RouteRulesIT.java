@@ -118,11 +118,34 @@ class RouteRulesIT {
 
     /** Spring Cloud Gateway 5.0.2 behaves this way, and the guide says so. */
     @Test
-    void mergesSlashesAfterStrippedPrefixAndDecodesRedirectedQuery() {
-        declare("{filters: [StripPrefix]}, {pathPrefix: /old, filters: ['RedirectTo=302, /new, true']}");
-
+    void mergesSlashesAfterStrippedPrefix() {
+        declare("{filters: [StripPrefix]}");
         assertThat(send("GET /a/b//c")).endsWith("GET /b/c");
-        assertThat(send("GET /old?q=a%26b%3Dc%2B")).contains("Location: /new?q=a&b=c+\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'RedirectTo=301, /new'                            | /a?q=1           | /new
+            'RedirectTo=301, /new, true'                      | /a?q=a%26b%3D%2B | /new?q=a%26b%3D%2B
+            'RedirectTo=301, /new, true'                      | /a?q=%C3%A9&r&q  | /new?q=%C3%A9&r&q
+            'RedirectTo=301, /a%20b, true'                    | /                | /a%20b
+            'RedirectTo=301, /new?v=2#top, true'              | /a?q=1           | /new?v=2&q=1#top
+            'RedirectTo=301, https://n.example, true, true'   | /a%20b/?q=1      | https://n.example/a%20b/?q=1
+            'RedirectTo=301, https://n.example/, false, true' | /a?q=1           | https://n.example/a
+            StripPrefix, 'RedirectTo=301, https://n.example/docs, true, true' | /old/a | https://n.example/docs/a
+            """)
+    void redirectsWithPathAndQueryAsEncoded(String filters, String target, String location) {
+        declare("{filters: [" + filters + "]}");
+        assertThat(send("GET " + target)).startsWith("HTTP/1.1 301").contains("Location: " + location + "\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SetPath=/users/{id}", "PrefixPath=/users/{id}"})
+    void rejectsEncodedSlashInPathVariable(String filter) {
+        declare("{predicates: ['Path=/u/{id}'], filters: ['" + filter + "']}");
+
+        assertThat(send("GET /u/a%2fb")).startsWith("HTTP/1.1 400");
+        assertThat(node.requestCount()).isZero();
     }
 
     @ParameterizedTest

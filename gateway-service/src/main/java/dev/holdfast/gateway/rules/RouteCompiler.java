@@ -11,6 +11,7 @@ import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.RouteRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -18,6 +19,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
@@ -104,6 +107,21 @@ public final class RouteCompiler {
                         "The path must start with exactly " + prefix + " on this route."));
     }
 
+    /** Variables are decoded, so such a slash would become a separator and reach paths that the pattern excludes. */
+    private static Mono<Void> rejectEncodedSlashInVariable(ServerWebExchange exchange, GatewayFilterChain chain) {
+        boolean encodedSlash = exchange.getRequest()
+                .getURI()
+                .getRawPath()
+                .toUpperCase(Locale.ROOT)
+                .contains("%2F");
+        return encodedSlash
+                        && ServerWebExchangeUtils.getUriTemplateVariables(exchange).values().stream()
+                                .anyMatch(value -> value.contains("/"))
+                ? Mono.error(new ProblemException(
+                        ProblemCode.MALFORMED_REQUEST, "The path must not contain an encoded slash on this route."))
+                : chain.filter(exchange);
+    }
+
     private CompiledRoute addFilters(CompiledRoute matching, Route route) {
         List<GatewayFilter> request = new ArrayList<>();
         List<GatewayFilter> response = new ArrayList<>();
@@ -114,7 +132,11 @@ public final class RouteCompiler {
         }
         for (RouteRule rule : route.filters()) {
             RuleType type = RuleType.named(rule.name()).orElseThrow();
-            GatewayFilter filter = factories.createFilter(type, type.arguments(rule));
+            Map<String, String> arguments = type.arguments(rule);
+            if (type.expandsPath(arguments)) {
+                request.addFirst(RouteCompiler::rejectEncodedSlashInVariable);
+            }
+            GatewayFilter filter = factories.createFilter(type, arguments);
             if (type.phase() == RuleType.Phase.REQUEST) {
                 request.add(filter);
                 variant.append('\n').append(rule);

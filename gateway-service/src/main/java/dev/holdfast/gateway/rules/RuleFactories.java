@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
 import org.springframework.cloud.gateway.filter.factory.GatewayFilterFactory;
+import org.springframework.cloud.gateway.filter.factory.RedirectToGatewayFilterFactory;
 import org.springframework.cloud.gateway.handler.predicate.RoutePredicateFactory;
 import org.springframework.cloud.gateway.support.Configurable;
 import org.springframework.cloud.gateway.support.ShortcutConfigurable;
@@ -50,7 +51,10 @@ public final class RuleFactories {
 
     /** The filter fails with a {@link ProblemException} if it cannot process a request or response. */
     GatewayFilter createFilter(RuleType type, Map<String, String> arguments) {
-        GatewayFilter filter = newFilter(Objects.requireNonNull(filters.get(type.factoryName())), arguments);
+        GatewayFilterFactory<?> factory = Objects.requireNonNull(filters.get(type.factoryName()));
+        GatewayFilter filter = factory instanceof RedirectToGatewayFilterFactory redirects
+                ? RequestAwareRedirect.of(redirects, arguments)
+                : newFilter(factory, arguments);
         RegexGuard guard = RegexGuard.of(type, arguments);
         return (exchange, chain) -> {
             try {

@@ -17,6 +17,7 @@ final class RouteValidator {
 
     private static final Set<Integer> STATUSES_WITHOUT_BODY = Set.of(204, 205, 304);
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]+/[\\w.+-]+(; ?[\\w-]+=[\\w.-]+){0,8}");
+    private static final Pattern OTHER_CHARSET = Pattern.compile("(?i); ?charset=(?!utf-8(;|$))");
 
     private RouteValidator() {}
 
@@ -72,6 +73,11 @@ final class RouteValidator {
                 !MEDIA_TYPE.matcher(response.contentType()).matches(),
                 field + ".contentType",
                 "must be a media type, such as text/plain;charset=UTF-8");
+        violations.addIf(
+                OTHER_CHARSET.matcher(response.contentType()).find(),
+                field + ".contentType",
+                "must have no charset other than UTF-8, in which the body is sent (got " + response.contentType()
+                        + ")");
         violations.addIf(response.body().indexOf(0) >= 0, field + ".body", "must not contain the NUL character");
         violations.addIf(
                 STATUSES_WITHOUT_BODY.contains(response.status())

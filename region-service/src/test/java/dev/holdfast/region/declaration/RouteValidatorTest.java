@@ -38,6 +38,9 @@ class RouteValidatorTest {
             filters    ; RewritePath=/a, /b?c                     ; without a query
             filters    ; RedirectTo=200, /a                       ; must be 301
             filters    ; RedirectTo=301, /100%                    ; argument url is invalid
+            filters    ; RedirectTo=301, https://$host$uri        ; cannot contain variables
+            filters    ; RedirectTo=301, /, true, true            ; must have a host
+            filters    ; RewritePath=/(a), /\\1                   ; as $1
             filters    ; PrefixPath=a                             ; starts with one slash
             predicates ; Method=PROPFIND                          ; must be GET
             predicates ; Header=A, (a                             ; Unclosed group
@@ -68,6 +71,7 @@ class RouteValidatorTest {
             {retries: {perTryTimeout: 1m}}                               | routes[0].retries.perTryTimeout | requestTimeout
             {cors: {allowedOrigins: ['*'], allowCredentials: true}}      | routes[0].cors.allowedOrigins | list the origins
             {fallback: {contentType: html}}                              | routes[0].fallback.contentType | media type
+            {fallback: {contentType: text/html;charset=ISO-8859-1}}      | routes[0].fallback.contentType | other than UTF-8
             {response: {body: "\\0"}}                                    | routes[0].response.body | NUL
             {predicates: ["Query=a\\0"]}                                 | routes[0].predicates[0] | control characters
             {response: {status: 204, body: a}}                           | routes[0].response.body | must be empty

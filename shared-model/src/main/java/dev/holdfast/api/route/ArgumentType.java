@@ -15,7 +15,7 @@ enum ArgumentType {
     /** A bare IPv6 address is rejected, because the factory's default prefix length is 32 for both families. */
     NETWORKS(
             "(\\d{1,3}\\.){3}\\d{1,3}(/([12]?\\d|3[0-2]))?|\\p{XDigit}*:[\\p{XDigit}:]+/(\\d{1,2}|1[01]\\d|12[0-8])",
-            "IPv4 addresses or CIDR blocks, such as 10.0.0.0/8 or fd00::/8"),
+            "IPv4 addresses, or IPv4 or IPv6 CIDR blocks such as 10.0.0.0/8 or fd00::/8"),
     PATH_PATTERNS("/.*", "path patterns that start with a slash"),
     PATH_TEMPLATE("/(?!/)[^?#%]*", "a path that starts with one slash, without a query or percent-encoding"),
     TEMPLATE("[ -~]+", "non-empty printable ASCII"),

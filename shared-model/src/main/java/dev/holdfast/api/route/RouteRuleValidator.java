@@ -27,6 +27,11 @@ public final class RouteRuleValidator {
 
     private static final int MAX_ARGUMENT_LENGTH = 4096;
 
+    /** Notations of other proxies, which the factories would treat as literal text. */
+    private static final Pattern NGINX_VARIABLE = Pattern.compile("\\$\\w");
+
+    private static final Pattern BACKSLASH_GROUP = Pattern.compile("(?<!\\\\)\\\\\\d");
+
     /** Spring Cloud Gateway ignores a second PrefixPath, and a route can be drawn from only one group. */
     private static final Set<RuleType> ONCE_PER_ROUTE = Set.of(RuleType.PREFIX_PATH, RuleType.WEIGHT);
 
@@ -123,11 +128,23 @@ public final class RouteRuleValidator {
             case PATH_PATTERNS -> checkPathPatterns(elements);
             case TEMPLATE, PATH_TEMPLATE -> checkTemplate(argument);
             case NETWORKS -> elements.forEach(network -> checkParses(() -> checkNetwork(network)));
-            case URL -> checkParses(() -> URI.create(argument));
+            case URL -> checkRedirectUrl(argument, Boolean.parseBoolean(all.get("includePath")));
             default -> {
                 // The syntax is sufficient.
             }
         }
+    }
+
+    private static void checkRedirectUrl(String url, boolean includePath) {
+        checkParses(() -> URI.create(url));
+        require(
+                !NGINX_VARIABLE.matcher(url).find(),
+                "cannot contain variables (got " + url + "); set includePath and includeRequestParams to keep the"
+                        + " request's path and query, or write %24 for a dollar sign");
+        // The request's path could otherwise supply the host.
+        require(
+                !includePath || URI.create(url).getRawAuthority() != null,
+                "must have a host if includePath is true (got " + url + ")");
     }
 
     private static void checkNetwork(String network) {
@@ -138,6 +155,9 @@ public final class RouteRuleValidator {
 
     /** The empty alternative forces a match, without which group references are not resolved. */
     private static void checkReplacement(String replacement, String regex) {
+        require(
+                !BACKSLASH_GROUP.matcher(replacement).find(),
+                "must refer to a group as $1, not \\1 (got " + replacement + ")");
         checkParses(() -> Pattern.compile("|" + regex).matcher("").replaceFirst(replacement.replace("$\\", "$")));
     }
 

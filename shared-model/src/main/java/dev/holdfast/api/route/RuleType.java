@@ -45,7 +45,8 @@ public enum RuleType {
             Phase.REQUEST,
             required("status", ArgumentType.REDIRECT_STATUS),
             required("url", ArgumentType.URL),
-            optional("includeRequestParams", ArgumentType.BOOLEAN)),
+            optional("includeRequestParams", ArgumentType.BOOLEAN),
+            optional("includePath", ArgumentType.BOOLEAN)),
 
     ADD_RESPONSE_HEADER(
             "AddResponseHeader",
@@ -102,6 +103,13 @@ public enum RuleType {
     /** Returns whether this filter changes the path. */
     public boolean rewritesPath() {
         return this == STRIP_PREFIX || this == PREFIX_PATH || this == SET_PATH || this == REWRITE_PATH;
+    }
+
+    /** Returns whether this filter builds the path from a template with {@code {variable}} placeholders. */
+    public boolean expandsPath(Map<String, String> arguments) {
+        return parameters.stream()
+                .anyMatch(parameter -> parameter.type() == ArgumentType.PATH_TEMPLATE
+                        && arguments.getOrDefault(parameter.name(), "").contains("{"));
     }
 
     List<Parameter> parameters() {

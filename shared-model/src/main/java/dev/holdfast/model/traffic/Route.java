@@ -52,7 +52,7 @@ public record Route(
         @Size(max = 1024)
         @Pattern(
                 regexp = "/(?!.*//|/)[A-Za-z0-9._~!$&'()+,;=:@%/-]*",
-                message = "must be a path that starts with a slash, such as \"/shop\"")
+                message = "must be a path that starts with a slash and has no wildcard, such as \"/shop\"")
         String pathPrefix,
 
         @Size(max = 16) List<@NotNull RouteRule> predicates,
