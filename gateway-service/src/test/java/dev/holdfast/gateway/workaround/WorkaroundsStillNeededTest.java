@@ -108,10 +108,11 @@ class WorkaroundsStillNeededTest {
                                 trailers -> trailers.set("x-first", "1").set("retry-after", "5"))
                         .sendString(Flux.just("a", "b")));
 
-        assertThat(client.get()
-                        .response((head, body) -> body.then(head.trailerHeaders()))
-                        .blockLast(TIMEOUT)
-                        .names())
+        Flux<String> names = client.get()
+                .response((head, body) -> body.then(head.trailerHeaders()))
+                .flatMapIterable(trailers -> trailers.names());
+
+        assertThat(names.collectList().block(TIMEOUT))
                 .as("remove ResponseTrailersHandler, and drop hop-by-hop trailers in a TrailerHeadersFilter")
                 .contains("x-first")
                 .doesNotContain("retry-after");
