@@ -142,14 +142,10 @@ public final class ProcessSupervisor implements AutoCloseable {
     /** Stops one process. It is not restarted automatically. */
     public void stop(String name) throws IOException, InterruptedException {
         SupervisedProcess entry = requireEntry(name);
-        Optional<Process> process;
         synchronized (this) {
             entry.shouldRun = false;
-            process = entry.liveProcess();
         }
-        if (process.isPresent()) {
-            stopGroup(List.of(entry));
-        }
+        stopGroup(List.of(entry));
     }
 
     /** Kills the processes and their descendants, as in a power failure. They are not restarted automatically. */
@@ -306,10 +302,21 @@ public final class ProcessSupervisor implements AutoCloseable {
         }
     }
 
+    /** On return, the process list is up to date, also for processes that had just exited by themselves. */
     private void stopGroup(List<SupervisedProcess> group) throws IOException, InterruptedException {
         Map<SupervisedProcess, Process> processes = new LinkedHashMap<>();
         synchronized (this) {
-            group.forEach(entry -> entry.liveProcess().ifPresent(process -> processes.put(entry, process)));
+            for (SupervisedProcess entry : group) {
+                Process process = entry.process;
+                if (process == null) {
+                    continue;
+                }
+                if (process.isAlive()) {
+                    processes.put(entry, process);
+                } else {
+                    handleExit(entry, process);
+                }
+            }
         }
         long stopStartedAt = nanoClock.getAsLong();
         for (Map.Entry<SupervisedProcess, Process> each : processes.entrySet()) {

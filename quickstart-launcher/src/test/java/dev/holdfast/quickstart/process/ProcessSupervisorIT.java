@@ -75,6 +75,14 @@ class ProcessSupervisorIT {
     }
 
     @Test
+    void updatesProcessListBeforeOneShotRunReturns() throws Exception {
+        for (int run = 0; run < 50; run++) {
+            supervisor.runToCompletion(oneShot("sleep 0.02"), TIMEOUT);
+            assertThat(processList().strip()).isEqualTo("[ ]");
+        }
+    }
+
+    @Test
     void reportsFailedOneShotProcess() {
         assertThatThrownBy(() -> supervisor.runToCompletion(oneShot("echo disk full; exit 3"), TIMEOUT))
                 .isInstanceOf(ProcessFailedException.class)
