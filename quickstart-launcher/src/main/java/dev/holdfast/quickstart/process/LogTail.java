@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -19,17 +20,22 @@ public final class LogTail {
 
     private static final int MAX_LINE_LENGTH = 400;
 
+    private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ .*)");
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private LogTail() {}
 
-    /** Returns the log's path and its last lines, indented. Never throws, because it explains another failure. */
+    /** Returns the log's path and its last lines, without stack frames. Never throws: it explains another failure. */
     public static String of(Path log) {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             file.seek(Math.max(0, file.length() - MAX_BYTES));
             byte[] end = new byte[(int) (file.length() - file.getFilePointer())];
             file.readFully(end);
-            List<String> lines = new String(end, StandardCharsets.UTF_8).lines().toList();
+            List<String> lines = new String(end, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(STACK_FRAME.asMatchPredicate().negate())
+                    .toList();
             String shown = lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()).stream()
                     .map(LogTail::format)
                     .map(line -> "    "

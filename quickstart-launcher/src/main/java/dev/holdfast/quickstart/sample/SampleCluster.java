@@ -4,11 +4,13 @@ import dev.holdfast.quickstart.control.ControlApiClient;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +102,8 @@ public final class SampleCluster {
                     continue;
                 }
                 lastResult = response.statusCode() + " from " + servedBy.orElse("no node") + ": " + response.body();
+            } catch (ConnectException | HttpTimeoutException e) {
+                lastResult = e.toString();
             } catch (IOException e) {
                 lastResult = e + " (the quickstart does not support holdfast.gateway.tls)";
             }
