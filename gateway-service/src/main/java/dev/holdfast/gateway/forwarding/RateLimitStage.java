@@ -29,13 +29,14 @@ public final class RateLimitStage implements ForwardingStage {
     @Override
     public Mono<Void> handle(ServerWebExchange exchange, RouteMatch match, ForwardingChain next) {
         Optional<RateLimit> limit = match.route().rateLimit();
+        ClusterId cluster = match.cluster().id();
         Duration wait = limit.isEmpty()
                 ? Duration.ZERO
-                : limiter.tryAcquire(match.route(), limit.get(), ClientKeys.of(exchange.getRequest(), limit.get()));
+                : limiter.tryAcquire(
+                        cluster, match.route(), limit.get(), ClientKeys.of(exchange.getRequest(), limit.get()));
         if (wait.isZero()) {
             return next.forward(exchange, match);
         }
-        ClusterId cluster = match.cluster().id();
         meters.recordRejection(cluster, Reason.RATE.tag());
         meters.recordRequest(cluster, RequestLifecycleFilter.REJECTED, 0);
         return Mono.error(RequestRejectedException.rateLimited(wait));

@@ -3,11 +3,13 @@ package dev.holdfast.gateway.ratelimit;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.RouteRule;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -20,8 +22,10 @@ public final class ClientRateLimiter {
     private final Cache<Key, RateLimitBucket> buckets;
     private final LongSupplier nanoClock;
 
-    /** A route keeps its buckets unless its ID, its limit or the requests that it matches change. */
+    /** A route keeps its buckets unless its ID, its limit, its nodes or the requests that it matches change. */
     private record Key(
+            ClusterId cluster,
+            Map<String, String> nodes,
             Optional<String> id,
             String host,
             String pathPrefix,
@@ -41,9 +45,17 @@ public final class ClientRateLimiter {
     }
 
     /** Acquires a permit for the client. Returns zero on success, or else the time until one is available. */
-    public Duration tryAcquire(Route route, RateLimit limit, String client) {
+    public Duration tryAcquire(ClusterId cluster, Route route, RateLimit limit, String client) {
         long now = nanoClock.getAsLong();
-        Key key = new Key(route.id(), route.host(), route.pathPrefix(), route.predicates(), limit, client);
+        Key key = new Key(
+                cluster,
+                route.nodes(),
+                route.id(),
+                route.host(),
+                route.pathPrefix(),
+                route.predicates(),
+                limit,
+                client);
         RateLimitBucket bucket = buckets.get(key, absent -> new RateLimitBucket(limit, now));
         return Duration.ofNanos(bucket.tryAcquire(now));
     }

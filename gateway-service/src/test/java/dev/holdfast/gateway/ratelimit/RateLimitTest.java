@@ -2,6 +2,7 @@ package dev.holdfast.gateway.ratelimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.RouteRule;
@@ -9,6 +10,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.ForAll;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class RateLimitTest {
 
+    private static final ClusterId SHOP = new ClusterId("shop");
     private static final Route ROUTE = new Route("*", "/");
     private static final RateLimit TEN_A_SECOND = limit(10, 20);
 
@@ -69,25 +72,38 @@ class RateLimitTest {
     void limitsEachClientAndRouteSeparately() {
         ClientRateLimiter limiter = new ClientRateLimiter(nanos::get);
         RateLimit once = limit(1, 1);
-        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isZero();
-        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isEqualTo(Duration.ofSeconds(1));
-        assertThat(limiter.tryAcquire(ROUTE, once, "b")).isZero();
-        assertThat(limiter.tryAcquire(new Route("*", "/other"), once, "a")).isZero();
+        assertThat(limiter.tryAcquire(SHOP, ROUTE, once, "a")).isZero();
+        assertThat(limiter.tryAcquire(SHOP, ROUTE, once, "a")).isEqualTo(Duration.ofSeconds(1));
+        assertThat(limiter.tryAcquire(SHOP, ROUTE, once, "b")).isZero();
+        assertThat(limiter.tryAcquire(SHOP, new Route("*", "/other"), once, "a"))
+                .isZero();
         nanos.addAndGet(Duration.ofSeconds(2).toNanos());
-        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isZero();
+        assertThat(limiter.tryAcquire(SHOP, ROUTE, once, "a")).isZero();
+    }
+
+    @Test
+    void limitsEquallyWeightedRoutesSeparately() {
+        ClientRateLimiter limiter = new ClientRateLimiter(nanos::get);
+        RateLimit once = limit(1, 1);
+        Route half = ROUTE.withPredicates(List.of(RouteRule.parse("Weight=split,50")));
+
+        assertThat(limiter.tryAcquire(SHOP, half, once, "a")).isZero();
+        assertThat(limiter.tryAcquire(new ClusterId("canary"), half, once, "a")).isZero();
+        assertThat(limiter.tryAcquire(SHOP, half.withNodes(Map.of("version", "2")), once, "a"))
+                .isZero();
     }
 
     @Test
     void keepsBucketsWhenFiltersChange() {
         ClientRateLimiter limiter = new ClientRateLimiter(nanos::get);
         RateLimit once = limit(1, 1);
-        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isZero();
+        assertThat(limiter.tryAcquire(SHOP, ROUTE, once, "a")).isZero();
 
-        assertThat(limiter.tryAcquire(ROUTE.withFilters(List.of(RouteRule.parse("StripPrefix=1"))), once, "a"))
+        assertThat(limiter.tryAcquire(SHOP, ROUTE.withFilters(List.of(RouteRule.parse("StripPrefix=1"))), once, "a"))
                 .isPositive();
-        assertThat(limiter.tryAcquire(ROUTE.withPredicates(List.of(RouteRule.parse("Method=GET"))), once, "a"))
+        assertThat(limiter.tryAcquire(SHOP, ROUTE.withPredicates(List.of(RouteRule.parse("Method=GET"))), once, "a"))
                 .isZero();
-        assertThat(limiter.tryAcquire(ROUTE, limit(2, 2), "a")).isZero();
+        assertThat(limiter.tryAcquire(SHOP, ROUTE, limit(2, 2), "a")).isZero();
     }
 
     @Test
