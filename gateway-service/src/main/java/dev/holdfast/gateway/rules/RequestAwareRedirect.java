@@ -19,13 +19,16 @@ record RequestAwareRedirect(
         implements GatewayFilter {
 
     /** Creates the filter from the arguments of a valid rule. */
-    static RequestAwareRedirect of(RedirectToGatewayFilterFactory factory, Map<String, String> arguments) {
-        return new RequestAwareRedirect(
+    static GatewayFilter of(RedirectToGatewayFilterFactory factory, Map<String, String> arguments) {
+        RequestAwareRedirect redirect = new RequestAwareRedirect(
                 factory,
                 Objects.requireNonNull(arguments.get("status")),
                 URI.create(Objects.requireNonNull(arguments.get("url"))),
                 Boolean.parseBoolean(arguments.get("includeRequestParams")),
                 Boolean.parseBoolean(arguments.get("includePath")));
+        return redirect.includeQuery || redirect.includePath
+                ? redirect
+                : factory.apply(redirect.status, redirect.url.toString());
     }
 
     @Override

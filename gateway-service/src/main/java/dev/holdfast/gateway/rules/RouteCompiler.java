@@ -122,10 +122,18 @@ public final class RouteCompiler {
                 : chain.filter(exchange);
     }
 
+    private static boolean expandsPath(RouteRule rule) {
+        RuleType type = RuleType.named(rule.name()).orElseThrow();
+        return type.expandsPath(type.arguments(rule));
+    }
+
     private CompiledRoute addFilters(CompiledRoute matching, Route route) {
         List<GatewayFilter> request = new ArrayList<>();
         List<GatewayFilter> response = new ArrayList<>();
         StringBuilder variant = new StringBuilder().append(route.predicates()).append(new TreeMap<>(route.nodes()));
+        if (route.filters().stream().anyMatch(RouteCompiler::expandsPath)) {
+            request.add(RouteCompiler::rejectEncodedSlashInVariable);
+        }
         if (route.filters().stream()
                 .anyMatch(rule -> RuleType.named(rule.name()).orElseThrow().rewritesPath())) {
             request.add(requireLiteralPrefix(route.pathPrefix()));
@@ -133,9 +141,6 @@ public final class RouteCompiler {
         for (RouteRule rule : route.filters()) {
             RuleType type = RuleType.named(rule.name()).orElseThrow();
             Map<String, String> arguments = type.arguments(rule);
-            if (type.expandsPath(arguments)) {
-                request.addFirst(RouteCompiler::rejectEncodedSlashInVariable);
-            }
             GatewayFilter filter = factories.createFilter(type, arguments);
             if (type.phase() == RuleType.Phase.REQUEST) {
                 request.add(filter);
