@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,10 +139,7 @@ class AccessLogIT {
             gateway.removeNode(node);
             gateway.addNode("raw", raw.address());
             gateway.get("/first");
-            AtomicBoolean closes = new AtomicBoolean(true);
-            raw.respondWith(request -> closes.getAndSet(false)
-                    ? new RawNode.Response("", true)
-                    : new RawNode.Response("HTTP/1.1 204 No Content\r\n\r\n", false));
+            raw.closeAtNextRequest();
 
             gateway.get("/second");
 

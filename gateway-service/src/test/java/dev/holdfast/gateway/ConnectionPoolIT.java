@@ -7,7 +7,6 @@ import dev.holdfast.model.id.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,19 +34,11 @@ class ConnectionPoolIT {
         node.close();
     }
 
-    /** Makes the node close the connection on the next request, without a response. */
-    private void closeAtNextRequest() {
-        AtomicBoolean closes = new AtomicBoolean(true);
-        node.respondWith(request -> closes.getAndSet(false)
-                ? new RawNode.Response("", true)
-                : new RawNode.Response("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok", false));
-    }
-
     /** The gateway cannot yet tell whether the node has crashed, which also closes its connections. */
     @Test
     void retriesOnAnotherNodeWhenPooledConnectionCloses() {
         gateway.get("/first");
-        closeAtNextRequest();
+        node.closeAtNextRequest();
         try (RawNode other = new RawNode()) {
             gateway.addNode("other", other.address());
             assertThat(gateway.get("/second").statusCode()).isEqualTo(200);
@@ -62,7 +53,7 @@ class ConnectionPoolIT {
     @Test
     void retriesOnSameNodeWhenNoOtherIsAvailable() {
         gateway.get("/first");
-        closeAtNextRequest();
+        node.closeAtNextRequest();
         assertThat(gateway.get("/second").statusCode()).isEqualTo(200);
         assertThat(node.requests())
                 .extracting(RawNode.Request::line)
@@ -73,7 +64,7 @@ class ConnectionPoolIT {
     @Test
     void doesNotRetryNonIdempotentRequest() {
         gateway.post("/first", "a");
-        closeAtNextRequest();
+        node.closeAtNextRequest();
         assertThat(gateway.post("/second", "b").statusCode()).isEqualTo(502);
         assertThat(node.requests()).extracting(RawNode.Request::body).containsExactly("a", "b");
     }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -108,6 +109,12 @@ final class RawNode implements AutoCloseable {
 
     void respondWith(String text) {
         behavior = request -> new Response(text, false);
+    }
+
+    /** Closes the connection of the next request without a response, and responds normally after that. */
+    void closeAtNextRequest() {
+        AtomicBoolean closes = new AtomicBoolean(true);
+        behavior = request -> closes.getAndSet(false) ? new Response("", true) : ok(request);
     }
 
     private static Response ok(Request request) {
