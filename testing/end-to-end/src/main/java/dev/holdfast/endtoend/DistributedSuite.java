@@ -61,6 +61,9 @@ public final class DistributedSuite implements AutoCloseable {
 
     private static final int OBSERVER_PORT = 9201;
 
+    /** Seven other JVMs and the test can leave the gateway, which is still cold, a fraction of a core. */
+    private static final int REQUESTS_PER_SECOND = 50;
+
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
 
     static {
@@ -211,6 +214,11 @@ public final class DistributedSuite implements AutoCloseable {
             }
             exchange.sendResponseHeaders(200, -1);
         }
+    }
+
+    /** Starts sending requests to the nodes through the gateway. */
+    OpenLoopLoad startLoad() {
+        return OpenLoopLoad.start(gateway(), REQUESTS_PER_SECOND);
     }
 
     /** Returns how many times the deployer has restarted each node. */

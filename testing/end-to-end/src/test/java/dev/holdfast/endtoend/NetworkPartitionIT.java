@@ -38,7 +38,7 @@ class NetworkPartitionIT {
     @Test
     void partitioningOneOfThreeObserversChangesNoVerdict() throws Exception {
         long before = control.latestRevision();
-        try (OpenLoopLoad load = OpenLoopLoad.start(suite.gateway())) {
+        try (OpenLoopLoad load = suite.startLoad()) {
             suite.network(3).partition();
             load.runFor(Duration.ofSeconds(20));
             awaitVoting(List.of("health-1", "health-2"));
@@ -67,7 +67,7 @@ class NetworkPartitionIT {
     @Test
     void partitioningTwoOfThreeObserversMakesVerdictsUnknownWithoutChangingRouting() throws Exception {
         long before = control.latestRevision();
-        try (OpenLoopLoad load = OpenLoopLoad.start(suite.gateway())) {
+        try (OpenLoopLoad load = suite.startLoad()) {
             suite.network(2).partition();
             suite.network(3).partition();
             awaitAll("UNKNOWN", DistributedSuite.NODES);

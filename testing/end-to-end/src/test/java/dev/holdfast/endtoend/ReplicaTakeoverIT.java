@@ -37,7 +37,7 @@ class ReplicaTakeoverIT {
             await(node + " is in rotation").atMost(TIMEOUT).until(() -> control.isInRotation(node));
         }
         Map<String, Integer> before = suite.restarts();
-        try (OpenLoopLoad load = OpenLoopLoad.start(suite.gateway())) {
+        try (OpenLoopLoad load = suite.startLoad()) {
             String id = control.post(DistributedSuite.CLUSTER + "/rolling-restart")
                     .path("id")
                     .asString();
