@@ -149,6 +149,39 @@ class ArchiveOnPostgresIT {
         }
     }
 
+    @Test
+    void archivesLeftoverWalBeforeDeletingReplacedData() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        Path closed = Files.createFile(archive.resolve("closed"));
+        Path hangs = Files.createFile(archive.resolve("hangs"));
+        try (AgentUnderTest a = new AgentUnderTest("db-1", tempDirectory, binDir)
+                        .with("holdfast.agent.retry-interval", "200ms")
+                        .with("holdfast.agent.replaced-data-retention", "0s")
+                        .with(
+                                "holdfast.agent.postgres.archive-command",
+                                "test ! -e " + closed + " && while test -e " + hangs + "; do sleep 0.1; done && cp %p "
+                                        + archive + "/%f")
+                        .start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            List<String> files = writeWalAndKillPrimary(a, b);
+            b.execute(2, 2, new CommandAction.Detach());
+            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
+            Files.delete(closed);
+            Path replaced =
+                    Path.of(a.execute(2, 4, new CommandAction.Reinitialize(b.node, b.address(), Optional.empty()))
+                            .retainedDirectory()
+                            .orElseThrow());
+
+            // The agent looks for expired data every 10 s.
+            Awaitility.await().during(Duration.ofSeconds(12)).atMost(TIMEOUT).until(() -> Files.exists(replaced));
+            Files.delete(hangs);
+
+            Awaitility.await().atMost(TIMEOUT).until(() -> Files.notExists(replaced));
+            assertThat(files)
+                    .allSatisfy(file -> assertThat(archive.resolve(file)).exists());
+        }
+    }
+
     /** Archive commands run in the data directory, but are not server processes. */
     @Test
     void hangingArchiveDoesNotBlockStopOrStart() throws Exception {

@@ -79,7 +79,8 @@ final class DirectoryRepository implements Repository {
             [ -d "$wal" ] || fail "$wal does not exist"
             case $2 in
               *.*) ;;
-              *) [ $(od -An -tu8 -j24 -N8 "$1") = "$system" ] || fail "$2 belongs to another database than $wal"
+              *) id=$(od -An -tu8 -j24 -N8 "$1") || fail "cannot read $1"
+                 [ $id = "$system" ] || fail "$2 belongs to another database than $wal"
                  if [ -e "$wal/$2.gz" ]; then
                    gzip -dc "$wal/$2.gz" | cmp -s - "$1" || fail "$wal/$2.gz exists with different content"
                  fi ;;

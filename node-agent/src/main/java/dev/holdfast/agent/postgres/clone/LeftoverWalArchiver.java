@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * standby archives nothing, discards what it had left as a primary, and treats all received WAL as archived. A former
  * primary therefore archives its leftover WAL here, including WAL in replaced data directories. A promoted node
  * archives received WAL that the archive lacks, because the former primary's disk may be lost. Not thread-safe, except
- * for {@link #error}.
+ * for {@link #lastError} and {@link #hasAttempted}.
  */
 public final class LeftoverWalArchiver {
 
@@ -65,6 +67,7 @@ public final class LeftoverWalArchiver {
     private final PostgresBinaries binaries;
     private final DataDirectorySwap swap;
     private final InstantSource clock;
+    private final Set<Path> attempted = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> error = Optional.empty();
     private Optional<String> lastFailedFile = Optional.empty();
     private long checkedTimeline;
@@ -82,6 +85,11 @@ public final class LeftoverWalArchiver {
         return error;
     }
 
+    /** Returns whether a pass has finished with this replaced data directory, successfully or not. */
+    public boolean hasAttempted(Path retained) {
+        return attempted.contains(retained);
+    }
+
     /** Runs one pass. Failures are retried in the next pass. */
     public void archiveLeftovers() throws PostgresException, InterruptedException {
         if (!local.isRunning()) {
@@ -92,9 +100,18 @@ public final class LeftoverWalArchiver {
             return;
         }
         Pass pass = new Pass(timeline.get());
-        for (Path retained : swap.retainedDirectories()) {
-            if (!isOtherDatabase(retained)) {
-                pass.archiveReadyFiles(retained);
+        List<Path> retainedDirectories = swap.retainedDirectories();
+        attempted.retainAll(retainedDirectories);
+        for (Path retained : retainedDirectories) {
+            try {
+                if (!isOtherDatabase(retained)) {
+                    pass.archiveReadyFiles(retained);
+                }
+            } finally {
+                // A failure counts, or an unreadable directory would never be deleted. A server stop does not.
+                if (local.isRunning()) {
+                    attempted.add(retained);
+                }
             }
         }
         if (local.dataDirectory().hasStandbySignal()) {

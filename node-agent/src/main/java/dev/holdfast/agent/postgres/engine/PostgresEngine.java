@@ -556,12 +556,15 @@ public final class PostgresEngine {
 
     /**
      * Deletes replaced data directories that exceed the retention time or the number of copies, oldest first. Deletes
-     * nothing until the current data has proven usable. Blocks until the files are deleted.
+     * nothing until the current data has proven usable, and no directory until {@link #archiveLeftoverWal} has
+     * attempted its WAL. Blocks until the files are deleted.
      */
     public void deleteReplaced(Duration retention, int copies) throws PostgresException {
         swap.finishDeleting();
         // List them first, so that a directory that is replaced after this point is never included.
-        List<Path> expired = swap.expiredDirectories(retention, copies, clock.instant());
+        List<Path> expired = swap.expiredDirectories(retention, copies, clock.instant()).stream()
+                .filter(walArchiver::hasAttempted)
+                .toList();
         if (expired.isEmpty() || !local.isRunning()) {
             return;
         }
