@@ -132,6 +132,7 @@ class PgBouncerIT {
 
     @Test
     void resumesAfterTheControllerIsKilled() throws Exception {
+        long killed = quickstart.pid("services").orElseThrow();
         // The open transaction keeps the controller waiting for PAUSE.
         try (Connection _ = beginTransaction()) {
             database.switchover();
@@ -141,7 +142,8 @@ class PgBouncerIT {
         try {
             assertThat(bouncer.isPaused()).isTrue();
         } finally {
-            quickstart.startProcess("services");
+            quickstart.awaitRestarted("services", killed);
+            quickstart.startProcess("services"); // Waits until it is ready.
         }
 
         awaitResumed();
