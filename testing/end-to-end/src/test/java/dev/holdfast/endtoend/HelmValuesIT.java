@@ -380,10 +380,10 @@ class HelmValuesIT {
 
     @Test
     void usesPlainHttpEverywhereWithoutTls() throws Exception {
-        assertThat(
-                        SHELL.run(
-                                TEMPLATE + "--set tls.enabled=false,tls.requireClientCertificates=false"
-                                        + ",serviceMonitor.enabled=true,ingress.control.enabled=true,ingress.control.hosts={a.example}"))
+        String manifests = SHELL.run(TEMPLATE + "--set tls.enabled=false,tls.requireClientCertificates=false"
+                + ",serviceMonitor.enabled=true,ingress.control.enabled=true,ingress.control.hosts={a.example}");
+        // The Base64 text of a generated secret can contain any letters, including "tls".
+        assertThat(manifests.replaceAll("\"[A-Za-z0-9+/]{54,}={0,2}\"", "<generated>"))
                 .contains("http://holdfast-region-pods")
                 .doesNotContainIgnoringCase("https", "tls");
     }
