@@ -83,8 +83,7 @@ class ArchiveOnPostgresIT {
             a.execute(1, 1, new CommandAction.Create());
             a.sql("CREATE TABLE orders (id text)");
             b.execute(1, 1, a.followAction());
-            b.execute(2, 2, new CommandAction.Detach());
-            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
+            promote(b);
             a.sql("SELECT pg_drop_replication_slot('" + SlotName.of(b.node) + "')");
             String forkSegment = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
             a.sql("INSERT INTO orders VALUES ('" + DIVERGED_ROW + "')");
@@ -116,8 +115,7 @@ class ArchiveOnPostgresIT {
             a.stopAgent();
             Files.delete(closed);
 
-            b.execute(2, 2, new CommandAction.Detach());
-            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
+            promote(b);
 
             awaitArchived(files, b);
         }
@@ -130,8 +128,7 @@ class ArchiveOnPostgresIT {
                 AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
             Path closed = Files.createFile(archive.resolve("closed"));
             List<String> files = writeWalAndKillPrimary(a, b);
-            b.execute(2, 2, new CommandAction.Detach());
-            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
+            promote(b);
 
             a.execute(2, 4, b.followAction());
 
@@ -164,8 +161,7 @@ class ArchiveOnPostgresIT {
                         .start();
                 AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
             List<String> files = writeWalAndKillPrimary(a, b);
-            b.execute(2, 2, new CommandAction.Detach());
-            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
+            promote(b);
             Files.delete(closed);
             Path replaced =
                     Path.of(a.execute(2, 4, new CommandAction.Reinitialize(b.node, b.address(), Optional.empty()))
@@ -199,8 +195,7 @@ class ArchiveOnPostgresIT {
                         .start();
                 AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
             List<String> files = writeWalAndKillPrimary(a, b);
-            b.execute(2, 2, new CommandAction.Detach());
-            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
+            promote(b);
             Files.delete(closed);
             a.execute(2, 4, b.followAction());
             Awaitility.await().atMost(TIMEOUT).until(() -> Files.exists(started));
@@ -232,8 +227,7 @@ class ArchiveOnPostgresIT {
                 AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
             a.execute(1, 1, new CommandAction.Create());
             b.execute(1, 1, a.followAction());
-            b.execute(2, 2, new CommandAction.Detach());
-            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
+            promote(b);
             a.sql("CREATE TABLESPACE elsewhere LOCATION '" + tablespace + "'");
             a.sql("CREATE TABLE orders TABLESPACE elsewhere AS SELECT '" + DIVERGED_ROW + "' AS id");
 
@@ -336,6 +330,12 @@ class ArchiveOnPostgresIT {
                         standby.sql("SELECT to_regclass('last') IS NOT NULL").equals("t"));
         primary.signal("KILL");
         return files;
+    }
+
+    /** Promotes a standby in epoch 2, using commands 2 and 3. */
+    private static void promote(AgentUnderTest standby) throws Exception {
+        standby.execute(2, 2, new CommandAction.Detach());
+        standby.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
     }
 
     private void awaitArchived(List<String> files, AgentUnderTest original) {
