@@ -7682,6 +7682,30 @@ components:
         job:
           type: "string"
           description: "ID of the agent job that took it. Absent if Holdfast did not take it."
+        integrity:
+          type: "string"
+          enum:
+          - "CLEAN"
+          - "CORRUPT"
+          - "NOT_CHECKED"
+          description: "`CLEAN` if all page checksums were valid and all files are present, `CORRUPT` if pages or files are damaged or missing, and `NOT_CHECKED` if no damage is known but the pages were not checked. A restore uses a corrupt backup only if `target.backup` names it."
+        defect:
+          $ref: "#/components/schemas/BackupDefect"
+          description: "Why the backup does not count for retention. Absent if no defect is known."
+    BackupDefect:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          enum:
+          - "INVALID_PAGES"
+          - "DAMAGED_FILES"
+          - "UNREADABLE_METADATA"
+          - "FAILED_VERIFICATION"
+          description: "Type of the defect. Every type but `FAILED_VERIFICATION` makes the backup corrupt."
+        detail:
+          type: "string"
+          description: "Description of the defect."
     BackupRepository:
       type: "object"
       properties:

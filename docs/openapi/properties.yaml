@@ -105,6 +105,15 @@ Backup:
   snapshot: Name under which it is exempt from retention, if any.
   verifiedAt: Time of its last successful restore verification, if any.
   job: ID of the agent job that took it. Absent if Holdfast did not take it.
+  integrity: >-
+    `CLEAN` if all page checksums were valid and all files are present, `CORRUPT` if pages or files are damaged or
+    missing, and `NOT_CHECKED` if no damage is known but the pages were not checked. A restore uses a corrupt backup
+    only if `target.backup` names it.
+  defect: Why the backup does not count for retention. Absent if no defect is known.
+
+BackupDefect:
+  kind: Type of the defect. Every type but `FAILED_VERIFICATION` makes the backup corrupt.
+  detail: Description of the defect.
 
 BackupRepository:
   directory: Absolute path at which every node sees the same storage. Set either this or `s3`.

@@ -30,6 +30,7 @@ import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
@@ -324,6 +325,8 @@ abstract class DrPlanTestBase {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                BackupIntegrity.CLEAN,
                 Optional.empty());
         return new BackupStatus(
                 db,

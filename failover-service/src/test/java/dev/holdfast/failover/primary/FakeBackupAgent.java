@@ -8,6 +8,7 @@ import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.backup.WalRange;
@@ -65,6 +66,8 @@ final class FakeBackupAgent implements BackupAgentApi {
                     List.of(),
                     snapshot,
                     Optional.empty(),
+                    Optional.empty(),
+                    BackupIntegrity.CLEAN,
                     Optional.empty()));
             return backups.getLast();
         }

@@ -1,5 +1,8 @@
 package dev.holdfast.model.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -17,7 +20,9 @@ import java.util.Optional;
  * @param dependsOn the labels of the backups that hold its unchanged files
  * @param snapshot the name under which it is exempt from retention
  * @param verifiedAt when it last passed a restore verification
- * @param job the ID of the agent's job that took it
+ * @param job the ID of the agent's job that took it; empty if Holdfast did not take it
+ * @param integrity default {@code NOT_CHECKED}; {@code CORRUPT} whenever the defect implies it
+ * @param defect why it does not count for retention
  */
 @RecordBuilder
 public record Backup(
@@ -33,11 +38,23 @@ public record Backup(
         List<String> dependsOn,
         Optional<String> snapshot,
         Optional<Instant> verifiedAt,
-        Optional<String> job)
+        Optional<String> job,
+        BackupIntegrity integrity,
+        Optional<BackupDefect> defect)
         implements BackupBuilder.With {
 
     public Backup {
         dependsOn = List.copyOf(dependsOn);
+        integrity = defect.filter(found -> found.kind() != BackupDefect.Kind.FAILED_VERIFICATION)
+                        .isPresent()
+                ? BackupIntegrity.CORRUPT
+                : requireNonNullElse(integrity, BackupIntegrity.NOT_CHECKED);
+    }
+
+    /** Returns whether a restore must not use the backup unless the request names it. */
+    @JsonIgnore
+    public boolean isCorrupt() {
+        return integrity == BackupIntegrity.CORRUPT;
     }
 
     /** Returns the earliest time that is certainly after the end of the backup. */

@@ -36,6 +36,8 @@ final class Catalogs {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                BackupIntegrity.CLEAN,
                 Optional.empty());
     }
 

@@ -10,6 +10,7 @@ import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.Shell;
@@ -215,7 +216,9 @@ final class DirectoryRepository implements Repository {
                     List.of(),
                     Optional.ofNullable(annotations.get(SNAPSHOT)),
                     Optional.empty(),
-                    Optional.ofNullable(annotations.get(JOB)));
+                    Optional.ofNullable(annotations.get(JOB)),
+                    BackupIntegrity.NOT_CHECKED,
+                    Optional.empty());
             progress.report("Waiting for the backup's WAL to be archived");
             awaitWal(backup);
             DurableFile.write(directory.resolve("backup.json"), MAPPER.writeValueAsString(backup));

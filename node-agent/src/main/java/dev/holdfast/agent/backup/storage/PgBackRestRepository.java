@@ -10,6 +10,8 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupDefect;
+import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RetentionPlan;
@@ -210,7 +212,10 @@ final class PgBackRestRepository implements Repository {
                         .toList(),
                 annotation.apply(SNAPSHOT),
                 annotation.apply(VERIFIED).map(Instant::parse),
-                annotation.apply(JOB));
+                annotation.apply(JOB),
+                BackupIntegrity.NOT_CHECKED,
+                Optional.of(new BackupDefect(BackupDefect.Kind.INVALID_PAGES, "It has pages with wrong checksums."))
+                        .filter(_ -> backup.path("error").asBoolean(false)));
     }
 
     @Override
