@@ -107,6 +107,7 @@ paths:
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
           - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -156,6 +157,7 @@ paths:
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
           - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -250,6 +252,7 @@ paths:
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
           - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -7412,6 +7415,7 @@ components:
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
           - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -7472,6 +7476,7 @@ components:
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
           - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -9324,6 +9329,11 @@ components:
           - "NO_STANDBY_AFTER_FAILOVER"
           - "STANDBY_MISCONFIGURED"
           - "PRIMARY_MISCONFIGURED"
+          - "CONNECTIONS_EXHAUSTED"
+          - "AUDIT_FAILED"
+          - "DRIFT"
+          - "COMMAND_FAILING"
+          - "TASK_FAILING"
           - "DURABILITY_WEAKENED"
           - "FAILURE_DOMAIN_DEGRADED"
           - "FAILURE_DOMAIN_AT_RISK"
@@ -10485,9 +10495,11 @@ components:
         commandFailure:
           type: "string"
           description: "Error of a command that has failed repeatedly. Absent if there is none."
-        blockedReason:
-          type: "string"
-          description: "Fault that would make the node fail its part in a failover. Absent if there is none."
+        problems:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/NodeProblem"
+          description: "Problems that the agent currently detects. Each is a readiness condition and fires `NODE_PROBLEM`."
         confirmed:
           $ref: "#/components/schemas/WalPosition"
           description: "Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary."
@@ -10707,6 +10719,23 @@ components:
         reason:
           type: "string"
           description: "Error reported by PostgreSQL."
+    NodeProblem:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "MISCONFIGURED"
+          - "CONNECTIONS_EXHAUSTED"
+          - "AUDIT_FAILED"
+          - "DRIFT"
+          - "STORAGE_STALLED"
+          - "COMMAND_FAILING"
+          - "TASK_FAILING"
+          description: "Kind of problem."
+        description:
+          type: "string"
+          description: "What the agent found, as a phrase that follows the node ID."
     NodeTls:
       type: "object"
       properties:
@@ -13092,6 +13121,7 @@ components:
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
           - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"
@@ -13140,6 +13170,7 @@ components:
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
           - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
           - "CERTIFICATE_EXPIRING"
           - "BACKUP_STALE"

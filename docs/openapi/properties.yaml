@@ -880,7 +880,7 @@ NodeConditions:
   applyDelay: Value of `recovery_min_apply_delay`.
   logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
   commandFailure: Error of a command that has failed repeatedly. Absent if there is none.
-  blockedReason: Fault that would make the node fail its part in a failover. Absent if there is none.
+  problems: Problems that the agent currently detects. Each is a readiness condition and fires `NODE_PROBLEM`.
   confirmed: Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary.
 
 NodeDeclaration:
@@ -943,6 +943,10 @@ NodeParameters:
 NodeParametersRejectedParameters:
   digest: Digest of the rejected parameter set.
   reason: Error reported by PostgreSQL.
+
+NodeProblem:
+  type: Kind of problem.
+  description: What the agent found, as a phrase that follows the node ID.
 
 NodeTls:
   clientBundle: Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none.

@@ -8,6 +8,7 @@ import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.testing.FreePort;
@@ -156,7 +157,7 @@ class DriftOnPostgresIT {
         Path file = standby.data().resolve("postgresql.conf");
         String valid = Files.readString(file);
         Files.writeString(file, valid + "work_mem = 16 MB\n");
-        awaitBlockedReason("postgresql.conf:" + (valid.lines().count() + 1) + ": syntax error");
+        awaitMisconfigured("postgresql.conf:" + (valid.lines().count() + 1) + ": syntax error");
         assertThat(standby.bean(PostgresEngine.class).reload().errors())
                 .singleElement()
                 .asString()
@@ -166,19 +167,31 @@ class DriftOnPostgresIT {
         standby.sql("""
                 SELECT count(pg_create_physical_replication_slot('other_' || number))
                 FROM generate_series(1, current_setting('max_replication_slots')::int) AS number""");
-        awaitBlockedReason("no free replication slot");
+        awaitMisconfigured("no free replication slot");
         standby.sql("SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots");
-        await().until(() ->
-                standby.report().exposure().conditions().blockedReason().isEmpty());
+        await().until(() -> standby.report().exposure().conditions().problems().isEmpty());
 
         primary.sql("ALTER ROLE " + AgentUnderTest.USER + " PASSWORD 'rotated'");
-        awaitBlockedReason("password authentication failed");
+        awaitMisconfigured("password authentication failed");
     }
 
-    private void awaitBlockedReason(String text) {
+    @Test
+    void reportsAuditThatCannotReadItsEvidence() throws Exception {
+        primary.sql("SET allow_system_table_mods = on; ALTER VIEW pg_catalog.pg_file_settings RENAME TO hidden");
         await().untilAsserted(() -> assertThat(
-                        standby.report().exposure().conditions().blockedReason())
-                .hasValueSatisfying(reason -> assertThat(reason).contains(text)));
+                        primary.report().exposure().conditions().problems())
+                .anyMatch(problem -> problem.type() == NodeProblem.Type.AUDIT_FAILED
+                        && problem.description().startsWith("cannot check durability")));
+
+        primary.sql("SET allow_system_table_mods = on; ALTER VIEW pg_catalog.hidden RENAME TO pg_file_settings");
+        await().until(() -> primary.report().exposure().conditions().problems().isEmpty());
+    }
+
+    private void awaitMisconfigured(String text) {
+        await().untilAsserted(() -> assertThat(
+                        standby.report().exposure().conditions().problems())
+                .anyMatch(problem -> problem.type() == NodeProblem.Type.MISCONFIGURED
+                        && problem.description().contains(text)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.DriftStatus;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -89,7 +90,7 @@ record DriftTracker(FailoverConditions conditions) {
         Optional<AgentReport> primary = conditions
                 .freshReportInEpoch(conditions.primary())
                 .filter(report -> report.isPrimary() && report.sender().isPresent());
-        if (status.durabilityRisks().isEmpty() || primary.isEmpty()) {
+        if (status.durabilityRisks().isEmpty() || primary.isEmpty() || isAuditIncomplete()) {
             return status;
         }
         WalPosition current = primary.get().position();
@@ -105,6 +106,14 @@ record DriftTracker(FailoverConditions conditions) {
                         + " up to LSN " + end.flushed(),
                 Map.of()));
         return new DriftStatus(status.journaled(), List.of(), Optional.empty());
+    }
+
+    /** Returns whether the primary or a synchronous standby could not be checked, so that it may have drifted. */
+    boolean isAuditIncomplete() {
+        return Stream.concat(
+                        Stream.of(conditions.primary()), conditions.primaryState().guaranteed().standbys().stream())
+                .flatMap(node -> conditions.freshReport(node).stream())
+                .anyMatch(report -> report.conditions().has(NodeProblem.Type.AUDIT_FAILED));
     }
 
     /** Uses the standbys' own reports, because the primary cannot tell a standby from another server with its name. */

@@ -10,6 +10,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
 import dev.holdfast.model.policy.Site;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
 import java.util.ArrayList;
@@ -32,10 +33,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 .drift()
                 .durabilityRisks()
                 .forEach(risk -> findings.add(clusterCondition(ConditionType.DURABILITY_WEAKENED, risk)));
-        conditions
-                .snapshot()
-                .members()
-                .forEach(member -> worstCondition(member.id()).ifPresent(findings::add));
+        conditions.snapshot().members().forEach(member -> findings.addAll(nodeConditions(member.id())));
         lostSlotConditions(Optional.empty()).forEach(findings::add);
         addFailureDomainWarnings(findings);
         findings.sort(Comparator.comparing(Condition::type));
@@ -122,8 +120,47 @@ record ReadinessAssessment(FailoverConditions conditions) {
                                 .isPresent());
     }
 
-    /** Returns the node's most serious condition. */
-    private Optional<Condition> worstCondition(NodeId node) {
+    /** Returns a condition for every problem that the node's agent reports, and one for the node's state. */
+    private List<Condition> nodeConditions(NodeId node) {
+        List<Condition> found = new ArrayList<>();
+        conditions
+                .freshReport(node)
+                .ifPresent(report -> report.conditions().problems().stream()
+                        .flatMap(problem ->
+                                nodeCondition(node, conditionType(report, problem), problem.description()).stream())
+                        .forEach(found::add));
+        stateCondition(node)
+                .filter(state -> found.stream().noneMatch(problem -> problem.type() == state.type()))
+                .ifPresent(found::add);
+        return found;
+    }
+
+    private ConditionType conditionType(AgentReport report, NodeProblem problem) {
+        boolean isPrimary = report.node().equals(conditions.primary());
+        return switch (problem.type()) {
+            case MISCONFIGURED -> {
+                if (isPrimary) {
+                    yield ConditionType.PRIMARY_MISCONFIGURED;
+                }
+                // A failover does not depend on a delayed standby.
+                yield conditions.isDelayed(report.node())
+                        ? ConditionType.STANDBY_UNAVAILABLE
+                        : ConditionType.STANDBY_MISCONFIGURED;
+            }
+            case CONNECTIONS_EXHAUSTED -> ConditionType.CONNECTIONS_EXHAUSTED;
+            case AUDIT_FAILED -> ConditionType.AUDIT_FAILED;
+            case DRIFT -> ConditionType.DRIFT;
+            case STORAGE_STALLED -> ConditionType.STORAGE_STALLED;
+            case COMMAND_FAILING ->
+                isPrimary || report.upstream().isPresent()
+                        ? ConditionType.COMMAND_FAILING
+                        : ConditionType.REJOIN_FAILING;
+            case TASK_FAILING -> ConditionType.TASK_FAILING;
+        };
+    }
+
+    /** Returns the most serious condition that follows from the node's state. */
+    private Optional<Condition> stateCondition(NodeId node) {
         Optional<Condition> stalled = conditions
                 .writesStalledFor(node)
                 .flatMap(time -> nodeCondition(
@@ -134,9 +171,8 @@ record ReadinessAssessment(FailoverConditions conditions) {
             return stalled;
         }
         Optional<AgentReport> report = conditions.freshReport(node);
-        Optional<String> obstacle = report.flatMap(fresh -> fresh.conditions().blockedReason());
         if (node.equals(conditions.primary())) {
-            return obstacle.flatMap(fault -> nodeCondition(node, ConditionType.PRIMARY_MISCONFIGURED, fault));
+            return Optional.empty();
         }
 
         if (report.isEmpty()) {
@@ -148,9 +184,6 @@ record ReadinessAssessment(FailoverConditions conditions) {
                     ConditionType.STANDBY_DELAYED,
                     "delays replay by " + report.get().conditions().applyDelay().toSeconds()
                             + " s and is outside the quorum");
-        }
-        if (obstacle.isPresent()) {
-            return nodeCondition(node, ConditionType.STANDBY_MISCONFIGURED, obstacle.get());
         }
         if (report.get().upstream().filter(conditions.primary()::equals).isEmpty() && !conditions.usesFenceHook()) {
             return report.get()
@@ -204,6 +237,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
         boolean proven = !conditions.usesFenceHook()
                 && !conditions.primaryState().guaranteed().guaranteesNothing()
                 && conditions.record().drift().durabilityRisks().isEmpty()
+                && !new DriftTracker(conditions).isAuditIncomplete()
                 && conditions.staleRecordRejection().isEmpty();
         return proven ? DataLoss.NONE : DataLoss.UNKNOWN;
     }

@@ -31,7 +31,8 @@ public record FailoverSignals(
     /** The last report of an unreachable agent says nothing about the present. */
     private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(30);
 
-    List<Signal> toSignals() {
+    /** Returns the measurements for alert rules. A node without a recent report has none. */
+    public List<Signal> toSignals() {
         Map<String, String> cluster = Signal.labelsOf(snapshot.cluster().id());
         List<Signal> signals = new ArrayList<>();
         signals.add(Signal.of(AlertType.FAILOVER_NOT_READY, cluster, notReady()));
@@ -41,6 +42,7 @@ public record FailoverSignals(
             if (report == null || report.age().compareTo(MAX_REPORT_AGE) > 0) {
                 continue;
             }
+            signals.add(Signal.of(AlertType.NODE_PROBLEM, Signal.labelsOf(node), problems(report)));
             Long lag = lagBytes.get(node.id());
             if (lag != null && report.isConsistentStandby()) {
                 String summary = "Standby %s has not flushed %d MiB of WAL.".formatted(node.id(), lag >> 20);
@@ -55,6 +57,13 @@ public record FailoverSignals(
                             "The disk of node %s is %d%% full.".formatted(node.id(), used))));
         }
         return signals;
+    }
+
+    private static Optional<String> problems(AgentReport report) {
+        return Optional.of(report.conditions().problems().stream()
+                        .map(problem -> "Node " + report.node() + " " + problem.description() + ".")
+                        .collect(Collectors.joining(" ")))
+                .filter(summary -> !summary.isEmpty());
     }
 
     private Optional<String> notReady() {

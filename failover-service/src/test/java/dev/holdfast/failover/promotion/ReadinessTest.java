@@ -16,6 +16,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.List;
@@ -79,14 +80,7 @@ class ReadinessTest {
     @Test
     void delayedStandbyLeavesQuorumAndCannotConfirmCommitsAfterFailover() {
         failoverScenario.withNodeConditions(
-                new NodeConditions(
-                        Optional.empty(),
-                        Duration.ofHours(1),
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()),
+                NodeConditions.NONE.withApplyDelay(Duration.ofHours(1)),
                 () -> failoverScenario.reportFollowing(C, A, 1, 100));
         failoverScenario.decide();
         SyncQuorum onlyB = new SyncQuorum(1, Set.of(B));
@@ -115,14 +109,7 @@ class ReadinessTest {
     @Test
     void namesTheErrorOfFailingCommands() {
         failoverScenario.withNodeConditions(
-                new NodeConditions(
-                        Optional.empty(),
-                        Duration.ZERO,
-                        List.of(),
-                        Optional.of("disk full"),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()),
+                NodeConditions.NONE.withCommandFailure(Optional.of("disk full")),
                 () -> failoverScenario.reportDisconnected(C, 1, 100));
         failoverScenario.record = failoverScenario.record.withNotBefore(failoverScenario.now.plusSeconds(1));
         assertThat(types()).containsExactly(ConditionType.BACKOFF, ConditionType.REJOIN_FAILING);
@@ -132,14 +119,8 @@ class ReadinessTest {
 
     @Test
     void isNotReadyWhileStandbyIsMisconfigured() {
-        NodeConditions broken = new NodeConditions(
-                Optional.empty(),
-                Duration.ZERO,
-                List.of(),
-                Optional.empty(),
-                Optional.of("has a typo"),
-                Optional.empty(),
-                Optional.empty());
+        NodeConditions broken = NodeConditions.NONE.withProblems(
+                List.of(new NodeProblem(NodeProblem.Type.MISCONFIGURED, "has a typo")));
         failoverScenario.withNodeConditions(broken, () -> failoverScenario.reportPrimary(A, 1, 100, ANY_1));
         assertThat(failoverScenario.readiness().status()).isEqualTo(Status.AT_RISK);
         failoverScenario.withNodeConditions(broken, () -> failoverScenario.reportFollowing(B, A, 1, 100));
@@ -149,14 +130,7 @@ class ReadinessTest {
 
     @Test
     void warnsOfLogicalSlotsThatCandidateLacks() {
-        NodeConditions slot = new NodeConditions(
-                Optional.empty(),
-                Duration.ZERO,
-                List.of("cdc"),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        NodeConditions slot = NodeConditions.NONE.withLogicalSlots(List.of("cdc"));
         failoverScenario.withNodeConditions(slot, () -> {
             failoverScenario.reportPrimary(A, 1, 100, ANY_1);
             failoverScenario.reportFollowing(B, A, 1, 100);

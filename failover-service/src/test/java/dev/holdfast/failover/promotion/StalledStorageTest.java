@@ -16,14 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class StalledStorageTest {
 
-    private static final NodeConditions STALLED = new NodeConditions(
-            Optional.of(Duration.ofSeconds(10)),
-            Duration.ZERO,
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    private static final NodeConditions STALLED =
+            NodeConditions.NONE.withWritesStalledFor(Optional.of(Duration.ofSeconds(10)));
 
     private final FailoverScenario failoverScenario = new FailoverScenario();
 

@@ -1,15 +1,18 @@
 package dev.holdfast.agent.command;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.postgres.NodeProblem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,13 +34,17 @@ public final class CommandExecutor {
 
     private static final Logger log = LoggerFactory.getLogger(CommandExecutor.class);
 
+    private static final String RECORD_SOURCE = "agent record";
+
     private final AgentRecordStore store;
     private final CommandHandler handler;
     private final Duration responseWait;
     private final ThreadFactory threads;
     private final Runnable onCompletion;
+    private final ProblemRegistry problems;
     private volatile AgentRecord record;
     private @Nullable Task running;
+    private boolean saveFailed;
 
     /**
      * Loads the agent record.
@@ -50,13 +57,15 @@ public final class CommandExecutor {
             CommandHandler handler,
             Duration responseWait,
             ThreadFactory threads,
-            Runnable onCompletion)
+            Runnable onCompletion,
+            ProblemRegistry problems)
             throws IOException {
         this.store = store;
         this.handler = handler;
         this.responseWait = responseWait;
         this.threads = threads;
         this.onCompletion = onCompletion;
+        this.problems = problems;
         this.record = store.load();
     }
 
@@ -178,8 +187,9 @@ public final class CommandExecutor {
         startTask(Optional.empty(), () -> {
             try {
                 action.run(record);
+                problems.clear(description);
             } catch (PostgresException e) {
-                log.warn("{}: {}", description, e.getMessage());
+                problems.recordFailure(description, String.valueOf(e.getMessage()));
             }
             return TaskResult.of(CommandOutcome.DONE, description);
         });
@@ -246,7 +256,7 @@ public final class CommandExecutor {
             return;
         }
         try {
-            store.save(next);
+            save(next);
             record = next;
         } catch (IOException e) {
             log.error("Rejected command {}, because the agent record cannot be written", command.fencingToken(), e);
@@ -263,9 +273,33 @@ public final class CommandExecutor {
         }
         record = next;
         try {
-            store.save(next);
+            save(next);
         } catch (IOException e) {
             log.error("Cannot write the agent record", e);
+        }
+    }
+
+    /** Writes the record again if the last attempt failed, so that the problem ends with its cause. */
+    public synchronized void retryFailedSave() {
+        if (saveFailed) {
+            try {
+                save(record);
+            } catch (IOException e) {
+                log.debug("The agent record still cannot be written", e);
+            }
+        }
+    }
+
+    private void save(AgentRecord next) throws IOException {
+        try {
+            store.save(next);
+            saveFailed = false;
+            problems.clear(RECORD_SOURCE);
+        } catch (IOException e) {
+            saveFailed = true;
+            String description = "rejects commands, because it cannot write its state directory: " + e.getMessage();
+            problems.update(RECORD_SOURCE, List.of(new NodeProblem(NodeProblem.Type.MISCONFIGURED, description)));
+            throw e;
         }
     }
 

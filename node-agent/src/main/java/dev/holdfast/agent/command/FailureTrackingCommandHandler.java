@@ -2,6 +2,8 @@ package dev.holdfast.agent.command;
 
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.model.postgres.NodeProblem;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -20,7 +22,7 @@ public final class FailureTrackingCommandHandler implements CommandHandler {
 
     private volatile Optional<Failure> last = Optional.empty();
 
-    private record Failure(String message, boolean repeated, long at) {}
+    private record Failure(CommandAction action, String message, boolean repeated, long at) {}
 
     public FailureTrackingCommandHandler(CommandHandler delegate, LongSupplier nanoClock) {
         this.delegate = delegate;
@@ -32,6 +34,26 @@ public final class FailureTrackingCommandHandler implements CommandHandler {
         return recentFailure().filter(Failure::repeated).map(Failure::message);
     }
 
+    /**
+     * Returns the repeated failure as a problem.
+     *
+     * @param streaming whether the node streams from its upstream, which it can achieve after its commands have failed
+     */
+    public Optional<NodeProblem> problem(boolean streaming) {
+        return recentFailure()
+                .filter(Failure::repeated)
+                .filter(failure -> !(streaming && failure.action() instanceof CommandAction.Follow))
+                .map(failure -> new NodeProblem(
+                        NodeProblem.Type.COMMAND_FAILING, "cannot execute its commands: " + failure.message()));
+    }
+
+    private void forgetFailureOf(AgentCommand command) {
+        if (last.filter(failure -> failure.action().getClass().isInstance(command.action()))
+                .isPresent()) {
+            last = Optional.empty();
+        }
+    }
+
     private Optional<Failure> recentFailure() {
         return last.filter(failure -> nanoClock.getAsLong() - failure.at() < RETENTION.toNanos());
     }
@@ -39,7 +61,11 @@ public final class FailureTrackingCommandHandler implements CommandHandler {
     @Override
     public boolean isSatisfied(AgentCommand command, AgentRecord record)
             throws PostgresException, InterruptedException {
-        return delegate.isSatisfied(command, record);
+        boolean satisfied = delegate.isSatisfied(command, record);
+        if (satisfied) {
+            forgetFailureOf(command);
+        }
+        return satisfied;
     }
 
     @Override
@@ -49,11 +75,14 @@ public final class FailureTrackingCommandHandler implements CommandHandler {
             // Leases and fences succeed between the attempts of a command that keeps failing.
             if (result.runningRole().isPresent()) {
                 last = Optional.empty();
+            } else {
+                forgetFailureOf(command);
             }
             return result;
         } catch (PostgresException e) {
             String message = command.action().getClass().getSimpleName() + " failed: " + e.getMessage();
             last = Optional.of(new Failure(
+                    command.action(),
                     message.substring(0, Math.min(message.length(), MAX_LENGTH)),
                     recentFailure().isPresent(),
                     nanoClock.getAsLong()));

@@ -10,6 +10,7 @@ import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.supervision.ControlLoop;
@@ -149,6 +150,7 @@ class AgentConfiguration {
     CommandExecutor commandExecutor(
             AgentRecordFile recordFile,
             FailureTrackingCommandHandler commands,
+            PostgresEngine engine,
             AgentSettings settings,
             ChangeNotifier changeNotifier)
             throws IOException {
@@ -157,7 +159,18 @@ class AgentConfiguration {
                 commands,
                 settings.commandWait(),
                 Thread.ofVirtual().name("command-", 0).factory(),
-                changeNotifier);
+                changeNotifier,
+                engine.problems());
+    }
+
+    @Bean
+    ProblemRegistry problemRegistry(PostgresEngine engine) {
+        return engine.problems();
+    }
+
+    @Bean(initMethod = "start")
+    ControlLoop recordLoop(CommandExecutor executor, AgentSettings settings, ProblemRegistry problems) {
+        return new ControlLoop("record", settings.retryInterval(), executor::retryFailedSave, problems);
     }
 
     @Bean
@@ -166,14 +179,16 @@ class AgentConfiguration {
     }
 
     @Bean(initMethod = "start")
-    ControlLoop heartbeat(PauseDetector pauseDetector) {
-        return new ControlLoop("heartbeat", HEARTBEAT_INTERVAL, pauseDetector::check);
+    ControlLoop heartbeat(PauseDetector pauseDetector, ProblemRegistry problems) {
+        return new ControlLoop("heartbeat", HEARTBEAT_INTERVAL, pauseDetector::check, problems);
     }
 
     /** Runs on a dedicated thread, so that nothing delays stopping the server when its lease expires. */
     @Bean(initMethod = "start")
-    ControlLoop leaseLoop(PostgresEngine engine, CommandExecutor executor, PrimaryLease lease) {
-        return new ControlLoop("lease", HEARTBEAT_INTERVAL, new LeaseEnforcer(engine, executor, lease)::enforce);
+    ControlLoop leaseLoop(
+            PostgresEngine engine, CommandExecutor executor, PrimaryLease lease, ProblemRegistry problems) {
+        return new ControlLoop(
+                "lease", HEARTBEAT_INTERVAL, new LeaseEnforcer(engine, executor, lease)::enforce, problems);
     }
 
     @Bean
@@ -182,20 +197,20 @@ class AgentConfiguration {
     }
 
     @Bean(initMethod = "start")
-    ControlLoop serverLogLoop(Housekeeping housekeeping) {
-        return new ControlLoop("server-log", SERVER_LOG_INTERVAL, housekeeping::rotateServerLog);
+    ControlLoop serverLogLoop(Housekeeping housekeeping, ProblemRegistry problems) {
+        return new ControlLoop("server-log", SERVER_LOG_INTERVAL, housekeeping::rotateServerLog, problems);
     }
 
     /** Runs on a dedicated thread, because deleting a large database takes minutes. */
     @Bean(initMethod = "start")
-    ControlLoop replacedDataLoop(Housekeeping housekeeping) {
-        return new ControlLoop("replaced-data", REPLACED_DATA_INTERVAL, housekeeping::deleteReplaced);
+    ControlLoop replacedDataLoop(Housekeeping housekeeping, ProblemRegistry problems) {
+        return new ControlLoop("replaced-data", REPLACED_DATA_INTERVAL, housekeeping::deleteReplaced, problems);
     }
 
     /** Runs on a dedicated thread, because archiving one file can take minutes. */
     @Bean(initMethod = "start")
-    ControlLoop leftoverWalLoop(Housekeeping housekeeping, AgentSettings settings) {
-        return new ControlLoop("leftover-wal", settings.retryInterval(), housekeeping::archiveLeftoverWal);
+    ControlLoop leftoverWalLoop(Housekeeping housekeeping, AgentSettings settings, ProblemRegistry problems) {
+        return new ControlLoop("leftover-wal", settings.retryInterval(), housekeeping::archiveLeftoverWal, problems);
     }
 
     @Bean
@@ -215,8 +230,10 @@ class AgentConfiguration {
     }
 
     @Bean(initMethod = "start")
-    ControlLoop driftLoop(PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor) {
-        return new ControlLoop("drift", DRIFT_CHECK_INTERVAL, new DriftMonitor(engine, executor, supervisor)::check);
+    ControlLoop driftLoop(
+            PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
+        return new ControlLoop(
+                "drift", DRIFT_CHECK_INTERVAL, new DriftMonitor(engine, executor, supervisor)::check, problems);
     }
 
     @Bean
@@ -237,8 +254,8 @@ class AgentConfiguration {
     }
 
     @Bean(initMethod = "start")
-    ControlLoop storageLoop(StorageProbe probe) {
-        return new ControlLoop("storage", STORAGE_CHECK_INTERVAL, probe::check);
+    ControlLoop storageLoop(StorageProbe probe, ProblemRegistry problems) {
+        return new ControlLoop("storage", STORAGE_CHECK_INTERVAL, probe::check, problems);
     }
 
     @Bean
@@ -284,8 +301,9 @@ class AgentConfiguration {
             PostgresSupervisor supervisor,
             AgentSettings settings,
             ChangeNotifier changeNotifier,
-            @SuppressWarnings("UnusedVariable") ShutdownHandler shutdownHandler) {
-        ControlLoop loop = new ControlLoop("supervisor", settings.interval(), supervisor::reconcile);
+            @SuppressWarnings("UnusedVariable") ShutdownHandler shutdownHandler,
+            ProblemRegistry problems) {
+        ControlLoop loop = new ControlLoop("supervisor", settings.interval(), supervisor::reconcile, problems);
         changeNotifier.listener.set(loop::trigger);
         return loop;
     }

@@ -21,12 +21,15 @@ import dev.holdfast.api.agent.StandbyView;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.DataLossExposure;
+import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.Promotable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,9 +137,24 @@ final class ReportBuilder {
                 observed.map(ServerObservation::applyDelay).orElse(Duration.ZERO),
                 observed.map(ServerObservation::logicalSlots).orElse(List.of()),
                 failures.repeated(),
-                engine.failoverBlockedReason(),
+                problems(observed),
                 confirmed,
                 engine.diskUsedPercent());
+    }
+
+    private List<NodeProblem> problems(Optional<ServerObservation> observed) {
+        List<NodeProblem> problems = new ArrayList<>(engine.problems().current());
+        storage.problem().ifPresent(problems::add);
+        failures.problem(observed.filter(ServerObservation::isStreaming).isPresent())
+                .ifPresent(problems::add);
+        engine.archivingError()
+                .ifPresent(error ->
+                        problems.add(new NodeProblem(NodeProblem.Type.TASK_FAILING, "has unarchived WAL: " + error)));
+        engine.recentDrifts().stream()
+                .filter(Drift::ongoing)
+                .forEach(drift ->
+                        problems.add(new NodeProblem(NodeProblem.Type.DRIFT, "has drifted: " + drift.description())));
+        return problems;
     }
 
     /** The primary forgets what a standby confirmed when that standby disconnects. */

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.supervision;
 
+import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,18 @@ public final class ControlLoop implements AutoCloseable {
         this.threadName = threadName;
         this.task = task;
         this.interval = interval;
+    }
+
+    /** Creates a loop whose unexpected errors are also reported as a problem of the node. */
+    public ControlLoop(String threadName, Duration interval, Runnable task, ProblemRegistry problems) {
+        this(threadName, interval, () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                problems.recordFailure("run its " + threadName + " loop", e.toString());
+                throw e;
+            }
+        });
     }
 
     public synchronized void start() {

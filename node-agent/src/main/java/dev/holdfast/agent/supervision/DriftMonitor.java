@@ -3,15 +3,17 @@ package dev.holdfast.agent.supervision;
 import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.SyncQuorum;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Checks the assumptions of the failover protocol on a running server, with or without a control plane. Not thread-safe. */
 public final class DriftMonitor {
 
-    private static final Logger log = LoggerFactory.getLogger(DriftMonitor.class);
+    private static final String SOURCE = "audit";
 
     private final PostgresEngine engine;
     private final CommandExecutor executor;
@@ -21,28 +23,45 @@ public final class DriftMonitor {
         this.engine = engine;
         this.executor = executor;
         this.supervisor = supervisor;
+        if (engine.isRunning() && executor.record().assignment().isPresent()) {
+            // What the previous agent process had found is lost.
+            engine.problems().update(SOURCE, List.of(auditFailed("has not been checked since its agent started")));
+        }
     }
 
-    /** Runs one check. A check that fails is repeated by the next call. */
+    /** Runs each check once. A check that fails is reported as a problem, and repeated by the next call. */
     public void check() {
         AgentRecord record = executor.record();
-        if (record.assignment().isEmpty()
-                || record.fenced().isPresent()
-                || supervisor.status().observation().isEmpty()) {
+        if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.isReady()) {
+            engine.resetAudit();
+            engine.problems().clear(SOURCE);
             return;
         }
-        try {
-            if (engine.hasSettingOverrides()) {
-                executor.runIfIdle("remove overrides of managed settings", _ -> engine.removeSettingOverrides());
-            }
-
-            engine.auditServer();
-            if (record.servesAsPrimary()) {
-                engine.auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE));
-            }
-
-        } catch (PostgresException e) {
-            log.warn("Drift check failed: {}", e.getMessage());
+        List<NodeProblem> failures = new ArrayList<>();
+        audit("postgresql.auto.conf", this::removeOverrides, failures);
+        audit("the prerequisites of failover", engine::auditServer, failures);
+        if (record.servesAsPrimary()) {
+            audit("durability", () -> engine.auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE)), failures);
         }
+        engine.problems().update(SOURCE, failures);
+    }
+
+    private void removeOverrides() throws PostgresException {
+        if (engine.hasSettingOverrides() && supervisor.status().observation().isPresent()) {
+            executor.runIfIdle("remove overrides of managed settings", _ -> engine.removeSettingOverrides());
+        }
+    }
+
+    /** A check that fails does not prevent the others. */
+    private static void audit(String subject, ProblemRegistry.Task check, List<NodeProblem> failures) {
+        try {
+            check.run();
+        } catch (PostgresException e) {
+            failures.add(auditFailed("cannot check " + subject + ": " + e.getMessage()));
+        }
+    }
+
+    private static NodeProblem auditFailed(String description) {
+        return new NodeProblem(NodeProblem.Type.AUDIT_FAILED, description);
     }
 }

@@ -24,19 +24,11 @@ public final class Housekeeping {
 
     /** Prevents the server log from filling the disk that holds the agent record. */
     public void rotateServerLog() {
-        try {
-            engine.rotateLog();
-        } catch (PostgresException e) {
-            log.warn("{}", e.getMessage());
-        }
+        engine.problems().run("rotate the server log", engine::rotateLog);
     }
 
     public void deleteReplaced() {
-        try {
-            engine.deleteReplaced(retention, maxCopies);
-        } catch (PostgresException e) {
-            log.warn("{}", e.getMessage());
-        }
+        engine.problems().run("delete replaced data directories", () -> engine.deleteReplaced(retention, maxCopies));
     }
 
     /** Archives WAL that PostgreSQL no longer archives after a primary was replaced. */

@@ -6,13 +6,9 @@ import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Stops a primary that requires a lease before the lease expires. Needs a dedicated thread. */
 public final class LeaseEnforcer {
-
-    private static final Logger log = LoggerFactory.getLogger(LeaseEnforcer.class);
 
     private final PostgresEngine engine;
     private final CommandExecutor executor;
@@ -36,7 +32,7 @@ public final class LeaseEnforcer {
                 executor.withRecordLocked(this::releaseUnlessLeased);
             }
         } catch (PostgresException | IOException e) {
-            log.error("Cannot enforce the lease; relying on the watchdog: {}", e.getMessage());
+            engine.problems().recordFailure("enforce the primary lease", String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -56,7 +52,7 @@ public final class LeaseEnforcer {
             try {
                 lease.release();
             } catch (IOException e) {
-                log.warn("Cannot delete the unneeded lease: {}", e.getMessage());
+                engine.problems().recordFailure("delete the unneeded lease", String.valueOf(e.getMessage()));
             }
         }
     }

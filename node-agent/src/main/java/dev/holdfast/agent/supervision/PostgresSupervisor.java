@@ -33,6 +33,8 @@ public final class PostgresSupervisor implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresSupervisor.class);
 
+    private static final String TASK = "supervise its server";
+
     private final PostgresEngine engine;
     private final CommandExecutor executor;
     private final PauseDetector pauseDetector;
@@ -115,8 +117,9 @@ public final class PostgresSupervisor implements AutoCloseable {
             }
             repair(record, idle, running);
             checkIsolation(record, idle, observed, replies);
+            engine.problems().clear(TASK);
         } catch (PostgresException e) {
-            log.warn("{}", e.getMessage());
+            engine.problems().recordFailure(TASK, String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.supervision;
 
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.NodeProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public final class StorageProbe {
     private Optional<Lsn> lastFlushed = Optional.empty();
 
     private long lastCheck;
+    private volatile Optional<String> writeError = Optional.empty();
 
     private volatile Duration withoutProgress = Duration.ZERO;
 
@@ -100,7 +102,9 @@ public final class StorageProbe {
         try {
             write.run();
             succeeded.set(true);
+            writeError = Optional.empty();
         } catch (IOException e) {
+            writeError = Optional.of(e.toString());
             log.warn("Storage probe failed: {}", e.toString());
         } finally {
             inFlight.set(false);
@@ -112,5 +116,15 @@ public final class StorageProbe {
         return Optional.of(withoutProgress)
                 .filter(time -> time.compareTo(timeout) >= 0)
                 .map(progressAge::plus);
+    }
+
+    /** Returns that storage has stalled, or else that the last probe write failed; empty if storage works. */
+    public Optional<NodeProblem> problem() {
+        return stalledFor()
+                .map(time -> new NodeProblem(
+                        NodeProblem.Type.STORAGE_STALLED,
+                        "has completed no write to storage for " + time.toSeconds() + " s"))
+                .or(() -> writeError.map(error ->
+                        new NodeProblem(NodeProblem.Type.TASK_FAILING, "cannot write to its storage: " + error)));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandAction.FenceMode;
@@ -235,6 +236,7 @@ class CommandExecutorTest {
                 handler,
                 responseWait,
                 Thread.ofVirtual().factory(),
-                () -> {});
+                () -> {},
+                new ProblemRegistry(() -> 0));
     }
 }

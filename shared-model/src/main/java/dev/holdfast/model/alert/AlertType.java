@@ -45,6 +45,7 @@ public enum AlertType {
             Unit.PERCENT,
             "disk-space-low",
             "The file system of a PostgreSQL node's data or WAL is at least this full."),
+    NODE_PROBLEM(Severity.WARNING, 60, "node-problem", "The agent of a PostgreSQL node reports a problem."),
     NO_OBSERVER_QUORUM(
             Severity.CRITICAL, 30, "observers-without-quorum", "Too few observers can vote to reach verdicts."),
     CERTIFICATE_EXPIRING(
@@ -135,7 +136,7 @@ public enum AlertType {
     public List<List<String>> labelKeys() {
         List<String> node = List.of(Signal.CLUSTER, Signal.NODE, Signal.REGION);
         return switch (this) {
-            case NODE_DOWN, REPLICATION_LAG -> List.of(node);
+            case NODE_DOWN, NODE_PROBLEM, REPLICATION_LAG -> List.of(node);
             case REGION_DOWN -> List.of(List.of(Signal.REGION));
             case CLUSTER_DOWN -> List.of(List.of(Signal.CLUSTER), List.of(Signal.CLUSTER, Signal.COMPONENT));
             case REDUNDANCY_LOST,

@@ -2,6 +2,7 @@ package dev.holdfast.model.postgres;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,30 +14,38 @@ import java.util.Optional;
  * @param applyDelay {@code recovery_min_apply_delay}; zero if replay is not delayed
  * @param logicalSlots names of the logical replication slots that the node has as the primary, or would have after promotion
  * @param commandFailure the error of a command that has failed repeatedly within the last minutes
- * @param blockedReason a fault that would make the node fail its part in a failover, as a phrase that follows the node's name
+ * @param problems every problem that the agent currently detects
  * @param confirmed the highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary
  * @param diskUsedPercent how full the file system of the data or of the WAL is, whichever is fuller; empty if unknown
  */
+@RecordBuilder
 public record NodeConditions(
         Optional<Duration> writesStalledFor,
         Duration applyDelay,
         List<String> logicalSlots,
         Optional<String> commandFailure,
-        Optional<String> blockedReason,
+        List<NodeProblem> problems,
         Optional<WalPosition> confirmed,
-        Optional<Integer> diskUsedPercent) {
+        Optional<Integer> diskUsedPercent)
+        implements NodeConditionsBuilder.With {
 
     public static final NodeConditions NONE = new NodeConditions(
             Optional.empty(),
             Duration.ZERO,
             List.of(),
             Optional.empty(),
-            Optional.empty(),
+            List.of(),
             Optional.empty(),
             Optional.empty());
 
     public NodeConditions {
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);
         logicalSlots = List.copyOf(requireNonNullElse(logicalSlots, List.of()));
+        problems = List.copyOf(requireNonNullElse(problems, List.of()));
+    }
+
+    /** Returns whether the agent reports a problem of this type. */
+    public boolean has(NodeProblem.Type type) {
+        return problems.stream().anyMatch(problem -> problem.type() == type);
     }
 }

@@ -205,7 +205,7 @@ final class SimulatedNode {
                                 Duration.ZERO,
                                 List.of(),
                                 Optional.empty(),
-                                Optional.empty(),
+                                List.of(),
                                 confirmed(isPrimary),
                                 Optional.empty())),
                 new AgentReport.MaintenanceState(

@@ -78,6 +78,12 @@ public record FailoverReadiness(
                 "Add or restore a standby, or set failover.onStandbyLoss to DEGRADE. After a failover, POST …/failover/degrade also restores writes."),
         STANDBY_MISCONFIGURED(true, "Fix the fault that the reason names. The condition clears within seconds."),
         PRIMARY_MISCONFIGURED(false, "Fix the fault that the reason names. The condition clears within seconds."),
+        CONNECTIONS_EXHAUSTED(
+                false, "End idle sessions, or raise max_connections. Do not let applications connect as a superuser."),
+        AUDIT_FAILED(false, "Fix the error in the reason. Until then, the node's durability settings are unknown."),
+        DRIFT(false, "Undo the change that the reason names."),
+        COMMAND_FAILING(false, "Fix the error in the reason. The command is retried automatically."),
+        TASK_FAILING(false, "Fix the error in the reason. The agent retries the task automatically."),
         DURABILITY_WEAKENED(false, "Undo the change that the reason names."),
         FAILURE_DOMAIN_DEGRADED(false, "Restore a standby in another zone or region, and wait until it has caught up."),
         FAILURE_DOMAIN_AT_RISK(

@@ -35,6 +35,7 @@ public final class ConditionAssessor {
             AlertType.DURABILITY_WEAKENED,
             AlertType.REPLICATION_LAG,
             AlertType.DISK_SPACE_LOW,
+            AlertType.NODE_PROBLEM,
             AlertType.CERTIFICATE_EXPIRING,
             AlertType.BACKUP_STALE,
             AlertType.BACKUP_FAILING,

@@ -13,6 +13,7 @@ import dev.holdfast.agent.postgres.clone.InPlaceRewind;
 import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
 import dev.holdfast.agent.postgres.clone.StagedRestore;
 import dev.holdfast.agent.postgres.config.DriftLog;
+import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.process.GracefulShutdown;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -360,9 +361,13 @@ public final class PostgresEngine {
         local.queryValue("SELECT pg_reload_conf()");
     }
 
-    /** Returns a fault that would make the node fail its part in a failover, as of the last {@link #auditServer}. */
-    public Optional<String> failoverBlockedReason() {
-        return prerequisites.blockedReason();
+    public ProblemRegistry problems() {
+        return local.problems();
+    }
+
+    /** Discards what {@link #auditServer} found, because the server has stopped. For the same thread. */
+    public void resetAudit() {
+        prerequisites.reset();
     }
 
     /** Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}. */

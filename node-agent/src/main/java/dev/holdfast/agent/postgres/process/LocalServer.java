@@ -10,6 +10,7 @@ import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.DeclaredParameters;
 import dev.holdfast.agent.postgres.config.DriftLog;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.wal.SlotWalLimit;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
@@ -41,6 +42,7 @@ public final class LocalServer {
     private final PostgresBinaries binaries;
     private final Poller poller;
     private final DriftLog drift;
+    private final ProblemRegistry problems;
     private final DataDirectory data;
     private final WalDirectory wal;
     private final Postmaster postmaster;
@@ -63,6 +65,7 @@ public final class LocalServer {
         this.binaries = binaries;
         this.poller = poller;
         this.drift = drift;
+        this.problems = new ProblemRegistry(poller::now);
         this.data = new DataDirectory(settings.data(), settings.configurationDirectory());
         this.wal = new WalDirectory(settings.data());
         this.postmaster = new Postmaster(settings, poller, onExit);
@@ -90,6 +93,10 @@ public final class LocalServer {
 
     public DriftLog driftLog() {
         return drift;
+    }
+
+    public ProblemRegistry problems() {
+        return problems;
     }
 
     public DataDirectory dataDirectory() {

@@ -3,23 +3,25 @@ package dev.holdfast.agent.postgres.replication;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.SlotName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Finds faults that do no harm while existing connections last, but would make the node fail its part in a failover.
- * {@link #check} is for one thread; {@link #blockedReason} is thread-safe.
+ * Not thread-safe.
  */
 public final class FailoverPrerequisites {
 
     /** Each check opens a connection. */
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
-    /** SQLSTATE class 28, invalid authorization specification. */
-    private static final String LOGIN_REJECTED = "28";
+    private static final String SOURCE = "failover prerequisites";
+    private static final String TOO_MANY_CONNECTIONS = "53300";
 
     /** After a syntax error or an unknown name, PostgreSQL applies none of the files. An invalid value affects only itself. */
     private static final String FIRST_BLOCKED_REASON = """
@@ -39,7 +41,6 @@ public final class FailoverPrerequisites {
 
     private final LocalServer local;
     private Optional<Long> lastCheck = Optional.empty();
-    private volatile Optional<String> blockedReason = Optional.empty();
 
     public FailoverPrerequisites(LocalServer local) {
         this.local = local;
@@ -52,19 +53,33 @@ public final class FailoverPrerequisites {
             return;
         }
         lastCheck = Optional.of(now);
-        // A pooled session would hide a changed password, which replication uses too.
-        try (Connection connection = local.sqlClient().connect(local.timeouts().call())) {
-            blockedReason = PostgresClient.queryValue(connection, FIRST_BLOCKED_REASON, SlotName.PREFIX);
+        // A pooled session would hide whatever breaks only new sessions, such as a changed password.
+        Connection session;
+        try {
+            session = local.sqlClient().connect(local.timeouts().call());
         } catch (SQLException e) {
-            if (!String.valueOf(e.getSQLState()).startsWith(LOGIN_REJECTED)) {
-                throw new PostgresException("Cannot check the prerequisites of failover: " + e.getMessage(), e);
-            }
-            blockedReason = Optional.of("rejects new connections of its agent: " + e.getMessage());
+            NodeProblem.Type type = TOO_MANY_CONNECTIONS.equals(e.getSQLState())
+                    ? NodeProblem.Type.CONNECTIONS_EXHAUSTED
+                    : NodeProblem.Type.MISCONFIGURED;
+            local.problems().update(SOURCE, List.of(new NodeProblem(type, "refuses new sessions: " + e.getMessage())));
+            return;
+        }
+        try (Connection connection = session) {
+            local.problems()
+                    .update(
+                            SOURCE,
+                            PostgresClient.queryValue(connection, FIRST_BLOCKED_REASON, SlotName.PREFIX).stream()
+                                    .map(fault -> new NodeProblem(NodeProblem.Type.MISCONFIGURED, fault))
+                                    .toList());
+        } catch (SQLException e) {
+            lastCheck = Optional.empty();
+            throw new PostgresException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    /** Returns what the last check found, as a phrase that follows the node's name. */
-    public Optional<String> blockedReason() {
-        return blockedReason;
+    /** Discards the result of the last check, which says nothing about a server that has stopped since. */
+    public void reset() {
+        lastCheck = Optional.empty();
+        local.problems().clear(SOURCE);
     }
 }

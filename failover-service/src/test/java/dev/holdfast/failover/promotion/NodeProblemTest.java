@@ -1,0 +1,92 @@
+package dev.holdfast.failover.promotion;
+
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.Status;
+import dev.holdfast.failover.report.FailoverSignals;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.alert.AlertType;
+import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.postgres.DataLossExposure;
+import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeProblem;
+import dev.holdfast.model.state.ClusterState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class NodeProblemTest {
+
+    private final FailoverScenario scenario = new FailoverScenario();
+
+    @ParameterizedTest
+    @EnumSource
+    void everyProblemReachesReadinessAndAlert(NodeProblem.Type type) {
+        assertThat(alertSummaries()).isEmpty();
+        scenario.withNodeConditions(problem(type), () -> {
+            scenario.reportPrimary(A, 1, 100, ANY_1);
+            scenario.reportFollowing(B, A, 1, 100);
+        });
+
+        assertThat(scenario.readiness().status()).isNotEqualTo(Status.READY);
+        assertThat(scenario.readiness().conditions())
+                .extracting(Condition::reason)
+                .contains("a has a fault", "b has a fault");
+        assertThat(alertSummaries()).containsExactly("Node a has a fault.", "Node b has a fault.");
+    }
+
+    @Test
+    void dataLossIsUnknownWhileAuditFails() {
+        scenario.withNodeConditions(
+                problem(NodeProblem.Type.AUDIT_FAILED), () -> scenario.reportFollowing(B, A, 1, 100));
+
+        assertThat(scenario.readiness().dataLoss()).isEqualTo(DataLoss.UNKNOWN);
+    }
+
+    @Test
+    void durabilityRiskDoesNotEndWhileAuditFails() {
+        scenario.exposure = new DataLossExposure(
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(new Drift(scenario.now, "weak", true, true)),
+                NodeConditions.NONE);
+        scenario.reportPrimary(A, 1, 100, ANY_1);
+        scenario.decide();
+
+        scenario.withNodeConditions(
+                problem(NodeProblem.Type.AUDIT_FAILED), () -> scenario.reportPrimary(A, 1, 100, ANY_1));
+        assertThat(scenario.decide().record().drift().durabilityRisks()).isNotEmpty();
+
+        scenario.reportPrimary(A, 1, 100, ANY_1);
+        assertThat(scenario.decide().record().drift().durabilityRisks()).isEmpty();
+    }
+
+    private static NodeConditions problem(NodeProblem.Type type) {
+        return NodeConditions.NONE.withProblems(List.of(new NodeProblem(type, "has a fault")));
+    }
+
+    private List<String> alertSummaries() {
+        ClusterState.ClusterSnapshot cluster = ClusterState.ClusterSnapshot.of(
+                StoreFixtures.cluster("db"),
+                scenario.members.stream()
+                        .map(member -> StoreFixtures.node(member.id().value(), "db", "eu", "a"))
+                        .toList(),
+                List.of(),
+                Optional.empty());
+        return new FailoverSignals(cluster, scenario.readiness(), scenario.reports, Map.of())
+                .toSignals().stream()
+                        .filter(signal -> signal.rule() == AlertType.NODE_PROBLEM && signal.value() > 0)
+                        .map(Signal::summary)
+                        .toList();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.holdfast.model.postgres;
+
+/**
+ * A current problem that a node's agent has detected. Every problem is a condition of the cluster's failover readiness,
+ * and fires the alert {@code NODE_PROBLEM}.
+ *
+ * @param description a phrase that follows the node's name, such as "has no free WAL sender"; contains no secret, and
+ *     is truncated to 1,000 characters
+ */
+public record NodeProblem(Type type, String description) {
+
+    private static final int MAX_LENGTH = 1000;
+
+    public NodeProblem {
+        description = description.substring(0, Math.min(description.length(), MAX_LENGTH));
+    }
+
+    /** The kinds of problems. */
+    public enum Type {
+        /** A fault that does no harm yet, but would make the node fail its part in a failover. */
+        MISCONFIGURED,
+        /** The server refuses new sessions, because all connection slots are in use. */
+        CONNECTIONS_EXHAUSTED,
+        /** The agent could not check the settings on which durability depends, so they are unknown. */
+        AUDIT_FAILED,
+        /** A {@link Drift} is ongoing. */
+        DRIFT,
+        /** Storage has completed no write within the write timeout. */
+        STORAGE_STALLED,
+        /** A command of the control plane fails repeatedly. */
+        COMMAND_FAILING,
+        /** A task that the agent runs on its own initiative fails. */
+        TASK_FAILING
+    }
+}
