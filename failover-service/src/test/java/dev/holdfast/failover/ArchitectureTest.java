@@ -3,9 +3,14 @@ package dev.holdfast.failover;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.holdfast.failover.primary.PrimaryJournal;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast", importOptions = ArchitectureRules.MainClasses.class)
@@ -61,6 +66,40 @@ class ArchitectureTest {
             ArchitectureRules.hasNoSideEffects("dev.holdfast.failover.promotion..");
 
     @ArchTest
+    static final ArchRule onlyTheDeciderChangesPrimaryRecords = noClasses()
+            .that()
+            .resideInAPackage("dev.holdfast.failover..")
+            .and()
+            .resideOutsideOfPackage("dev.holdfast.failover.promotion")
+            .should()
+            .accessTargetWhere(accessTo(PrimaryRecord.class, "<init>|initial|transitionTo|with.*"))
+            .orShould()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.PrimaryRecordBuilder")
+            .because("a change outside the decider is missing from the state reference and the simulation");
+
+    @ArchTest
+    static final ArchRule onlyTransitionsChangePhaseAndFencingToken = noClasses()
+            .that()
+            .resideInAPackage("dev.holdfast.failover..")
+            .and()
+            .haveNameNotMatching(".*\\.(FailoverDecider|TransitionAction|InitialTransition|BootstrapDecision)")
+            .should()
+            .accessTargetWhere(accessTo(PrimaryRecord.class, "<init>|initial|transitionTo|withPhase|withFencingToken"))
+            .orShould()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.PrimaryRecordBuilder");
+
+    @ArchTest
+    static final ArchRule onlyThePrimaryJournalStoresPrimaryRecords = noClasses()
+            .that()
+            .resideInAPackage("dev.holdfast.failover..")
+            .and()
+            .doNotBelongToAnyOf(PrimaryJournal.class)
+            .should()
+            .accessTargetWhere(accessTo(ClusterPrimary.class, "<init>|with|withRecord"));
+
+    @ArchTest
     static final ArchRule publicationDecisionsHaveNoSideEffects =
             ArchitectureRules.hasNoSideEffects("dev.holdfast.failover.publication.decision..");
 
@@ -82,4 +121,12 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles = ArchitectureRules.NO_PACKAGE_CYCLES;
+
+    /** Matches calls of, and references to, the methods and constructors of {@code owner} with these names. */
+    private static DescribedPredicate<JavaAccess<?>> accessTo(Class<?> owner, String names) {
+        return DescribedPredicate.describe(
+                "the target is " + owner.getSimpleName() + "." + names,
+                access -> access.getTargetOwner().isEquivalentTo(owner)
+                        && access.getName().matches(names));
+    }
 }

@@ -77,6 +77,7 @@ final class AgentApiMapper {
             case NodeCommand.Resume resume -> Optional.of(new CommandAction.Resume(resume.minimumPosition()));
             case NodeCommand.Synchronize synchronize ->
                 Optional.of(new CommandAction.Synchronize(synchronize.syncQuorum()));
+            case NodeCommand.PausePoolers _ -> throw new IllegalArgumentException("Not an agent command: " + command);
             case NodeCommand.Verify _ -> Optional.of(new CommandAction.Verify());
             case NodeCommand.Lease lease -> Optional.of(new CommandAction.Lease(lease.instance(), lease.until()));
             case NodeCommand.Release _ -> Optional.of(new CommandAction.Release());

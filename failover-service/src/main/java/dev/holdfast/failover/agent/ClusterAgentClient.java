@@ -123,6 +123,12 @@ public final class ClusterAgentClient {
         }
     }
 
+    /** Converts reports that have just been received to the type that the decider uses. */
+    public Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> toDecisionReports(
+            Map<NodeId, AgentReport> reports) {
+        return toDecisionReports(new StatusResponses(reports, Map.of(), nanoClock.getAsLong()));
+    }
+
     /** Converts the responses to the report type that the decider uses. */
     public Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> toDecisionReports(StatusResponses responses) {
         Freshness freshness = new Freshness(Duration.ofNanos(nanoClock.getAsLong() - responses.requestedAt()), false);

@@ -1,19 +1,16 @@
 package dev.holdfast.failover.controlplane;
 
 import dev.holdfast.failover.primary.PrimaryJournal;
+import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Rejection;
-import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.AdminState;
@@ -236,24 +233,11 @@ final class SnapshotImporter {
         }
     }
 
-    /**
-     * Stores a stale record, for which no command is sent. Without a record, bootstrap could create an empty database
-     * or call a promote webhook. The primary is unconfirmed, so it is neither routed to nor published, and the record
-     * has the first fencing token, so a gateway that still knows a later one ignores it.
-     */
     private void blockPrimary(ClusterId cluster, NodeId lastKnownPrimary) {
-        Rejection reason = new Rejection(
-                Rejection.Code.STALE_RECORD,
-                "the cluster was " + PAUSE_REASON + "; to adopt its current primary, POST /api/v1/clusters/" + cluster
-                        + "/failover/acknowledge");
-        PrimaryRecord initial = PrimaryRecord.initial(lastKnownPrimary, 1, SyncQuorum.NONE, change.now());
-        PrimaryRecord record = initial.with(initial.primaryState().withConfirmed(false))
-                .transitionTo(FailoverPhase.BLOCKED, change.now(), Optional.of(reason));
-        ClusterPrimary primary = new ClusterPrimary(cluster, record, pauseOf(cluster), Revision.NONE);
-        PrimaryJournal.recordEvent(change, primary, EventType.FAILOVER_BLOCKED, operator, reason.toString());
-        change.put(primary);
+        PrimaryRecord record = new FailoverDecider().decideImport(cluster, lastKnownPrimary, change.now());
+        PrimaryJournal.storeFirst(change, cluster, record, pauseOf(cluster), operator);
         blocked.add(cluster);
-        primary.paused().ifPresent(_ -> warnings.add("Automatic failover is paused in cluster " + cluster));
+        pauseOf(cluster).ifPresent(_ -> warnings.add("Automatic failover is paused in cluster " + cluster));
     }
 
     private Optional<ClusterPrimary.Pause> pauseOf(ClusterId cluster) {

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.pooler;
 
+import dev.holdfast.failover.promotion.model.FailoverSnapshot.PoolerPauseResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -49,16 +50,8 @@ final class PauseAttempt implements Runnable {
     private final Semaphore wakeups = new Semaphore(0);
 
     private List<PoolerTarget> toResume = List.of();
-    private volatile Optional<Result> result = Optional.empty();
+    private volatile Optional<PoolerPauseResult> result = Optional.empty();
     private volatile boolean failed;
-
-    /**
-     * The outcome of pausing.
-     *
-     * @param paused the databases that this attempt paused, and that have no transaction left
-     * @param skipped the databases that someone else had paused
-     */
-    record Result(List<PoolerTarget> paused, List<PoolerTarget> skipped, List<String> problems) {}
 
     PauseAttempt(
             ReconcilerRuntime runtime,
@@ -86,7 +79,7 @@ final class PauseAttempt implements Runnable {
         return !failed && record.awaitsPoolers() && record.fencingToken().epoch() == epoch;
     }
 
-    Optional<Result> result() {
+    Optional<PoolerPauseResult> result() {
         return result;
     }
 
@@ -121,7 +114,7 @@ final class PauseAttempt implements Runnable {
         var _ = wakeups.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private Result pause() {
+    private PoolerPauseResult pause() {
         List<String> problems = new ArrayList<>();
         long startedAt = runtime.nanoClock().getAsLong();
         var resolved = ParallelCalls.run(poolers, stepTimeout.dividedBy(2), PoolerTarget::resolve);
@@ -158,10 +151,28 @@ final class PauseAttempt implements Runnable {
                     .filter(entry -> entry.getValue() && !owned.contains(entry.getKey()))
                     .map(entry -> entry.getKey().target())
                     .toList();
-            return new Result(List.copyOf(paused.results().values()), skipped, problems);
+            return toResult(List.copyOf(paused.results().values()), skipped, problems);
         } finally {
             sessions.forEach(AdminSession::close);
         }
+    }
+
+    /**
+     * Summarizes the attempt.
+     *
+     * @param paused the databases that this attempt paused, and that have no transaction left
+     * @param skipped the databases that someone else had paused
+     */
+    private PoolerPauseResult toResult(List<PoolerTarget> paused, List<PoolerTarget> skipped, List<String> problems) {
+        String message =
+                paused.isEmpty() ? "No PAUSE was completed" : "Paused PgBouncer " + PoolerTarget.describe(paused);
+        if (!skipped.isEmpty()) {
+            message += ". Already paused, and not resumed by Holdfast: " + PoolerTarget.describe(skipped);
+        }
+        if (!problems.isEmpty()) {
+            message += ". The switchover continues, and clients may get errors: " + String.join("; ", problems);
+        }
+        return new PoolerPauseResult(epoch, problems.isEmpty() && !(paused.isEmpty() && skipped.isEmpty()), message);
     }
 
     /** Returns the sessions that may pause. A database that is paused without an obligation belongs to an operator. */

@@ -8,8 +8,6 @@ import dev.holdfast.platform.store.StateChange;
 /** The journal events of connection poolers. */
 public enum PoolerEvent implements JournalEventType {
     POOLERS_PAUSING,
-    POOLERS_PAUSED,
-    POOLER_PAUSE_FAILED,
     POOLERS_RESUMED,
     POOLER_RESUME_FAILED,
     POOLER_ABANDONED;

@@ -1,31 +1,15 @@
 package dev.holdfast.failover.pooler;
 
-import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.policy.Pooler;
-import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
-/** Decides when poolers are paused and resumed. Has no side effects. */
-public final class PoolerPlanner {
+/** Decides how long poolers are paused. Has no side effects. */
+final class PoolerPlanner {
 
     private PoolerPlanner() {}
-
-    /** Returns the record to store for a decision. A switchover that the decision starts awaits the poolers. */
-    public static PrimaryRecord recordAfter(FailoverDecision decision, List<Pooler> poolers) {
-        PrimaryRecord record = decision.record();
-        if (decision.before().fencingToken().epoch() == record.fencingToken().epoch()) {
-            return record;
-        }
-        boolean starts = decision.before().phase() == FailoverPhase.STEADY && !poolers.isEmpty();
-        return record.with(record.activeFailover()
-                .map(failover ->
-                        failover.withAwaitingPoolers(starts && failover.kind() == ActiveFailover.Kind.SWITCHOVER)));
-    }
 
     /**
      * Returns the timeout of each of the two steps, connecting and pausing. Together they leave half of the remaining

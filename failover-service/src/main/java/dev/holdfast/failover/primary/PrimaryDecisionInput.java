@@ -17,9 +17,7 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
@@ -32,7 +30,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -42,6 +39,7 @@ import java.util.Optional;
  *     needed
  * @param consistencyChecked whether the consistency check of this epoch is done or not required
  * @param operation the operation running on the cluster; empty if there is none, or if not needed
+ * @param poolerPause the result of this replica's latest attempt to pause the poolers
  */
 @RecordBuilder
 public record PrimaryDecisionInput(
@@ -53,7 +51,8 @@ public record PrimaryDecisionInput(
         Optional<OperatorRequest> request,
         Optional<Instant> failingSince,
         boolean consistencyChecked,
-        Optional<FailoverSnapshot.ActiveOperation> operation)
+        Optional<FailoverSnapshot.ActiveOperation> operation,
+        Optional<FailoverSnapshot.PoolerPauseResult> poolerPause)
         implements PrimaryDecisionInputBuilder.With {
 
     /** Builds the input from the store and the given reports. */
@@ -75,7 +74,8 @@ public record PrimaryDecisionInput(
                                 operation.type(),
                                 operation.startedBy(),
                                 operation.state() == OperationState.RUNNING))
-                        .findFirst());
+                        .findFirst(),
+                Optional.empty());
     }
 
     PrimaryDecisionInput withVerification(Optional<WriteVerification> newest, boolean checked) {
@@ -159,12 +159,6 @@ public record PrimaryDecisionInput(
                 : decision;
     }
 
-    /** Returns the record of the cluster after its data was restored on a node that has a report. */
-    public PrimaryRecord restoredRecord(NodeId primary, FencingToken token) {
-        return BootstrapDecision.restoredRecord(
-                now, policy(), members(), Objects.requireNonNull(reports.get(primary)), token);
-    }
-
     /**
      * Decides which node to adopt as the primary when the stored record is stale.
      *
@@ -209,7 +203,9 @@ public record PrimaryDecisionInput(
                 parameters(),
                 failingSince,
                 consistencyChecked,
-                operation);
+                operation,
+                !cluster.cluster().settings().poolers().isEmpty(),
+                poolerPause);
     }
 
     Map<String, String> parameters() {

@@ -2,12 +2,12 @@ package dev.holdfast.failover.primary;
 
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.hook.HookResult;
-import dev.holdfast.failover.pooler.PoolerPlanner;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.HookPlanner;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -17,8 +17,6 @@ import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.platform.store.StateChange;
 import java.util.HashMap;
 import java.util.List;
@@ -27,10 +25,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores decisions about primaries together with the events that explain them. */
+/** Stores decisions about primaries together with the events that explain them. No other class stores a record. */
 public final class PrimaryJournal {
 
-    static final String SERVICE_ACTOR = "failover-service";
+    public static final String SERVICE_ACTOR = "failover-service";
 
     private static final Logger log = LoggerFactory.getLogger(PrimaryJournal.class);
 
@@ -39,16 +37,15 @@ public final class PrimaryJournal {
     /** Stores the decision's changes. The decision must have been made on {@code stored}. */
     public static ClusterPrimary store(
             StateChange change, ClusterPrimary stored, FailoverDecision decision, String actor) {
-        Optional<ClusterSettings> settings = change.cluster(stored.cluster()).map(Cluster::settings);
-        ClusterPrimary next = stored.with(PoolerPlanner.recordAfter(
-                decision, settings.map(ClusterSettings::poolers).orElse(List.of())));
+        ClusterPrimary next = stored.with(decision.record());
         for (FailoverEvent event : decision.events()) {
             record(change, next, event.type(), actor, event.message(), event.evidence());
         }
         if (decision.events().isEmpty()) {
             record(change, next, EventType.REPLICATION_CHANGED, actor, "Updated the primary state", Map.of());
         }
-        List<FailoverHook> hooks = settings.flatMap(ClusterSettings::failoverPolicy)
+        List<FailoverHook> hooks = change.cluster(stored.cluster())
+                .flatMap(cluster -> cluster.settings().failoverPolicy())
                 .map(FailoverPolicy::hooks)
                 .orElse(List.of());
         return change.put(next.withHooks(HookPlanner.planRunsAfter(stored, hooks, decision)));
@@ -122,12 +119,28 @@ public final class PrimaryJournal {
         record(change, stored, type, operator, text, Map.of());
     }
 
-    public static ClusterPrimary recordBootstrap(StateChange change, ClusterPrimary stored, String actor) {
-        PrimaryState state = stored.record().primaryState();
-        String standbys = state.desired().guaranteesNothing() ? "" : " and synchronous standbys " + state.desired();
-        String text = "Bootstrapped the cluster with primary " + state.primary() + standbys;
-        recordEvent(change, stored, EventType.CLUSTER_BOOTSTRAPPED, actor, text);
-        return change.put(stored);
+    /** Stores the first record of a cluster, which was bootstrapped or, if the record is blocked, imported. */
+    public static void storeFirst(
+            StateChange change,
+            ClusterId cluster,
+            PrimaryRecord first,
+            Optional<ClusterPrimary.Pause> pause,
+            String actor) {
+        ClusterPrimary stored = new ClusterPrimary(cluster, first, pause, Revision.NONE);
+        if (first.blocked().isPresent()) {
+            recordEvent(
+                    change,
+                    stored,
+                    EventType.FAILOVER_BLOCKED,
+                    actor,
+                    first.blocked().get().toString());
+        } else {
+            PrimaryState state = first.primaryState();
+            String standbys = state.desired().guaranteesNothing() ? "" : " and synchronous standbys " + state.desired();
+            String text = "Bootstrapped the cluster with primary " + state.primary() + standbys;
+            recordEvent(change, stored, EventType.CLUSTER_BOOTSTRAPPED, actor, text);
+        }
+        change.put(stored);
     }
 
     private static void record(

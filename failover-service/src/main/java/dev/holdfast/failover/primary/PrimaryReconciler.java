@@ -6,7 +6,7 @@ import dev.holdfast.failover.agent.PostgresDriver;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.hook.HookDispatcher;
-import dev.holdfast.failover.pooler.PoolerGate;
+import dev.holdfast.failover.pooler.PoolerPauser;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.webhook.WebhookDriver;
 import dev.holdfast.model.id.ClusterId;
@@ -146,7 +146,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
                         new ConsistencyChecker(
                                 id, clients.agents(), clients.executor(), ConsistencyChecker.RETRY_INTERVAL, wake),
                         deferrable,
-                        new PoolerGate(runtime, replica::state)),
+                        new PoolerPauser(runtime, replica::state)),
                 metrics);
     }
 

@@ -3,7 +3,7 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.hook.HookDispatcher;
-import dev.holdfast.failover.pooler.PoolerGate;
+import dev.holdfast.failover.pooler.PoolerPauser;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.model.AgentReport;
@@ -27,6 +27,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,7 @@ final class PrimarySupervisor implements AutoCloseable {
     private final ClusterDriver driver;
     private final FailoverMetrics metrics;
     private final HookReconciler hooks;
-    private final PoolerGate poolers;
+    private final PoolerPauser poolers;
     private final ConsistencyReconciler consistency;
     private final ReadinessJournal readinessJournal;
     private final FailoverDecider decider = new FailoverDecider();
@@ -67,7 +68,7 @@ final class PrimarySupervisor implements AutoCloseable {
 
     /** Work that runs in the background. It delays reconciliation only where hooks are declared to do so. */
     record BackgroundTasks(
-            HookDispatcher dispatcher, ConsistencyChecker checker, DeferrableWork deferrable, PoolerGate poolers) {}
+            HookDispatcher dispatcher, ConsistencyChecker checker, DeferrableWork deferrable, PoolerPauser poolers) {}
 
     PrimarySupervisor(
             ClusterId cluster,
@@ -129,6 +130,7 @@ final class PrimarySupervisor implements AutoCloseable {
                 Optional.empty(),
                 Optional.empty(),
                 true,
+                Optional.empty(),
                 Optional.empty());
         boolean hasCalls = state.primary()
                 .map(stored -> !stored.hooks().runs().isEmpty())
@@ -149,10 +151,10 @@ final class PrimarySupervisor implements AutoCloseable {
         if (decision.hasChanges()) {
             commit(context).ifPresent(committed -> {
                 ClusterPrimary after = committed.after().primary().orElseThrow();
-                send(poolers.filter(committed.decision().commands(input.policy()), after, settings, context), context);
+                execute(committed.decision().commands(input.policy()), after, settings, context);
             });
         } else if (justRead) {
-            send(poolers.filter(commands, stored, settings, context), context);
+            execute(commands, stored, settings, context);
         } else if (!commands.stream().allMatch(NodeCommand.Lease.class::isInstance) || !send(commands, context)) {
             // A renewal is dropped if the cache lags behind another writer. The lease must not wait for the cache.
             return reconcile(readState(), true, snapshot, context);
@@ -201,6 +203,17 @@ final class PrimarySupervisor implements AutoCloseable {
         return view.cluster(cluster)
                 .map(declared -> ClusterState.ClusterSnapshot.of(
                         declared, view.nodesOf(cluster), view.healthOf(cluster), view.primary(cluster)));
+    }
+
+    /** Pauses the poolers if that is among the commands, and sends the others. {@code stored} was just read. */
+    private void execute(
+            List<NodeCommand> commands, ClusterPrimary stored, ClusterSettings settings, ReconcileContext context) {
+        poolers.wake();
+        List<NodeCommand> forNodes = new ArrayList<>(commands);
+        if (forNodes.removeIf(NodeCommand.PausePoolers.class::isInstance)) {
+            poolers.pause(stored, settings, context);
+        }
+        send(forNodes, context);
     }
 
     /**
@@ -269,7 +282,10 @@ final class PrimarySupervisor implements AutoCloseable {
 
     private PrimaryDecision decide(ClusterPrimary stored, PrimaryDecisionInput input) {
         return PrimaryDecision.decide(
-                decider, stored, input.withVerification(verification, isConsistencyChecked(input.cluster(), stored)));
+                decider,
+                stored,
+                input.withVerification(verification, isConsistencyChecked(input.cluster(), stored))
+                        .withPoolerPause(poolers.result()));
     }
 
     private PrimaryDecisionInput readInput(StateView view, ClusterState.ClusterSnapshot clusterSnapshot) {
@@ -305,10 +321,8 @@ final class PrimarySupervisor implements AutoCloseable {
                             && readInput(change, newest.get()).decideBootstrap()
                                     instanceof BootstrapDecision.Adopt adopt) {
 
-                        PrimaryJournal.recordBootstrap(
-                                change,
-                                new ClusterPrimary(cluster, adopt.record(), Optional.empty(), Revision.NONE),
-                                PrimaryJournal.SERVICE_ACTOR);
+                        PrimaryJournal.storeFirst(
+                                change, cluster, adopt.record(), Optional.empty(), PrimaryJournal.SERVICE_ACTOR);
                     }
                     return change.revision();
                 });

@@ -9,7 +9,6 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
@@ -91,7 +90,8 @@ public sealed interface BootstrapDecision {
         if (!primary.isPrimary() || verdicts.get(primary.node()) != HealthStatus.HEALTHY) {
             return new Wait("waiting for the observers to report " + primary.node() + " as HEALTHY");
         }
-        return new Adopt(initialRecord(now, policy, members, primary, nextToken(reports.values())));
+        return new Adopt(InitialTransition.BOOTSTRAPPED.apply(
+                initialRecord(now, policy, members, primary, nextToken(reports.values())), Optional.empty()));
     }
 
     /**
@@ -127,14 +127,6 @@ public sealed interface BootstrapDecision {
         };
     }
 
-    /** Returns the record of a cluster whose data was restored on one node. All other nodes must be cloned from it. */
-    static PrimaryRecord restoredRecord(
-            Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
-        Set<NodeId> others = new HashSet<>(members.stream().map(Member::id).toList());
-        others.remove(primary.node());
-        return initialRecord(now, policy, members, primary, fencingToken).withPendingReinit(others);
-    }
-
     /** Returns a token that every agent accepts. Using it does not increase it, so commands can be repeated. */
     static FencingToken highestToken(Collection<AgentReport> reports) {
         return reports.stream()
@@ -154,7 +146,8 @@ public sealed interface BootstrapDecision {
         return highest.equals(FIRST_TOKEN) ? FIRST_TOKEN : new FencingToken(highest.epoch() + 1, step + 1);
     }
 
-    private static PrimaryRecord initialRecord(
+    /** Returns a record for this primary, which guarantees nothing yet. */
+    static PrimaryRecord initialRecord(
             Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
         Set<NodeId> standbys = new HashSet<>(members.stream().map(Member::id).toList());
         standbys.remove(primary.node());
@@ -203,9 +196,9 @@ public sealed interface BootstrapDecision {
         if (verdicts.get(first.get()) != HealthStatus.HEALTHY) {
             return new Wait("waiting for the observers to report " + first.get() + " as HEALTHY");
         }
-        return new Adopt(PrimaryRecord.initial(first.get(), 1, SyncQuorum.NONE, now)
-                .withFencingToken(new FencingToken(version.value(), FIRST_TOKEN.step()))
-                .transitionTo(FailoverPhase.REPOINTING, now, Optional.empty()));
+        PrimaryRecord record = PrimaryRecord.initial(first.get(), 1, SyncQuorum.NONE, now)
+                .withFencingToken(new FencingToken(version.value(), FIRST_TOKEN.step()));
+        return new Adopt(InitialTransition.WEBHOOK_BOOTSTRAPPED.apply(record, Optional.empty()));
     }
 
     /** Returns the command that this decision requires, if any. */

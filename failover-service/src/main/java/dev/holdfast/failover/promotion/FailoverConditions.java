@@ -366,6 +366,14 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .isPresent();
     }
 
+    boolean hasPoolerPauseResult(boolean confirmed) {
+        return record().awaitsPoolers()
+                && snapshot.poolerPause()
+                        .filter(found ->
+                                found.epoch() == record().fencingToken().epoch() && found.confirmed() == confirmed)
+                        .isPresent();
+    }
+
     /** Returns the reachable standbys that a failover would detach. */
     List<NodeId> readyStandbys() {
         Set<NodeId> counted = standbysToDetach();

@@ -8,6 +8,7 @@ import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.SiteLoss;
 import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.model.health.Observer;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -16,6 +17,7 @@ import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,6 +80,13 @@ public final class FailoverDecider {
                     .withoutRequest();
         }
         conditions = NodeMaintenancePlanner.applyRequest(conditions, events);
+        // These requests come with only the reports that they need, and may replace the node that the verdict is about.
+        boolean onlyRequest = conditions
+                .snapshot()
+                .request()
+                .filter(request ->
+                        request instanceof OperatorRequest.Cutover || request instanceof OperatorRequest.Adopt)
+                .isPresent();
         for (Optional<FailoverTransition> transition = nextTransition(conditions);
                 transition.isPresent();
                 transition = nextTransition(conditions)) {
@@ -88,16 +97,20 @@ public final class FailoverDecider {
             if (transitions.size() > MAX_TRANSITIONS) {
                 throw new IllegalStateException("The failover transitions form a cycle: " + transitions);
             }
+            if (onlyRequest && conditions.snapshot().request().isEmpty()) {
+                break;
+            }
         }
         Optional<Rejection> blockedReason = blockedReason(conditions);
-        conditions = updateWithinPhase(conditions, before, events);
-        if (!conditions.record().equals(before)) {
+        if (!onlyRequest) {
+            conditions = updateWithinPhase(conditions, before, events);
             failureDomainEvent(conditions.with(before), conditions).ifPresent(events::add);
+        }
+        if (!conditions.record().equals(before)) {
+            // An adopted record continues from the step that the agents have accepted.
             FencingToken token = conditions.record().fencingToken();
-            conditions = conditions.with(conditions
-                    .record()
-                    .withFencingToken(new FencingToken(
-                            token.epoch(), before.fencingToken().step() + 1)));
+            long step = Math.max(token.step(), before.fencingToken().step() + 1);
+            conditions = conditions.with(conditions.record().withFencingToken(new FencingToken(token.epoch(), step)));
         }
         return new FailoverDecision(
                 before,
@@ -107,6 +120,21 @@ public final class FailoverDecider {
                 transitions,
                 blockedReason,
                 rejected);
+    }
+
+    /**
+     * Returns the first record of a cluster that is imported from a control-plane snapshot. It is stale, so no command
+     * is sent. Its primary is unconfirmed, so it is neither routed to nor published, and it has the first fencing
+     * token, so a gateway that still knows a later one ignores it. See ADR 47.
+     */
+    public PrimaryRecord decideImport(ClusterId cluster, NodeId lastKnownPrimary, Instant now) {
+        Rejection reason = new Rejection(
+                Rejection.Code.STALE_RECORD,
+                "the cluster was imported from a control-plane snapshot, which may be outdated; to adopt its current"
+                        + " primary, POST /api/v1/clusters/" + cluster + "/failover/acknowledge");
+        PrimaryRecord initial = PrimaryRecord.initial(lastKnownPrimary, 1, SyncQuorum.NONE, now);
+        return InitialTransition.IMPORTED.apply(
+                initial.with(initial.primaryState().withConfirmed(false)), Optional.of(reason));
     }
 
     /** Returns why no automatic failover would start if the primary failed now; empty if one would. */
@@ -174,20 +202,23 @@ public final class FailoverDecider {
                 .findFirst();
     }
 
-    /** Applies a transition, which consumes the operator request. */
+    /** Applies a transition, which consumes the request unless it only finds the record stale. */
     private static FailoverConditions applyTransition(FailoverConditions conditions, FailoverTransition transition) {
         Optional<Rejection> reason = transition.to() == FailoverPhase.BLOCKED
                 ? Optional.of(blockingRejection(conditions))
                 : Optional.empty();
-        PrimaryRecord next = transition
-                .action()
-                .apply(conditions)
-                .transitionTo(transition.to(), conditions.snapshot().now(), reason);
-        return conditions.with(next).withoutRequest();
+        Instant since = transition.from() == transition.to()
+                ? conditions.record().since()
+                : conditions.snapshot().now();
+        FailoverConditions next =
+                conditions.with(transition.action().apply(conditions).transitionTo(transition.to(), since, reason));
+        return transition.guard() == FailoverGuard.STALE_RECORD ? next : next.withoutRequest();
     }
 
     private static Rejection blockingRejection(FailoverConditions conditions) {
-        return conditions.staleRecordRejection().orElseGet(() -> phaseRejection(conditions));
+        return conditions.snapshot().request().orElse(null) instanceof OperatorRequest.BeginCutover begin
+                ? CutoverPlanner.blockedBy(begin.restore())
+                : conditions.staleRecordRejection().orElseGet(() -> phaseRejection(conditions));
     }
 
     private static Rejection phaseRejection(FailoverConditions conditions) {
@@ -362,21 +393,28 @@ public final class FailoverDecider {
 
     private static FailoverEvent transitionEvent(
             FailoverConditions before, FailoverConditions after, FailoverTransition transition) {
-        String blocked =
-                after.record().blocked().map(rejection -> "; " + rejection).orElse("");
         Map<String, String> evidence = evidence(after.snapshot());
+        if (before.snapshot().request().orElse(null) instanceof OperatorRequest.Cutover cutover) {
+            evidence.put("operation", cutover.restore());
+            return new FailoverEvent(
+                    transition.eventType(), CutoverPlanner.describe(cutover, after.record()), evidence);
+        }
         if (transition.action() == TransitionAction.DESIGNATE) {
             evidence.put("dataLossSummary", summarizeDataLoss(before, after, transition));
         }
         if (transition.to() == FailoverPhase.SUSPECTED) {
             evidence.put("lostSince", new PrimaryDowntime(before).outageStart().toString());
         }
-        return new FailoverEvent(
-                transition.eventType(),
-                "Phase changed from " + transition.from() + " to " + transition.to() + " (primary " + after.primary()
+        String message = transition.action() == TransitionAction.STOP_AWAITING_POOLERS
+                ? before.snapshot().poolerPause().orElseThrow().detail()
+                : "Phase changed from " + transition.from() + " to " + transition.to() + " (primary " + after.primary()
                         + ", epoch " + after.record().fencingToken().epoch() + "): "
-                        + transition.guard().description() + blocked,
-                evidence);
+                        + transition.guard().description()
+                        + after.record()
+                                .blocked()
+                                .map(rejection -> "; " + rejection)
+                                .orElse("");
+        return new FailoverEvent(transition.eventType(), message, evidence);
     }
 
     /** Describes what the promotion may lose, as far as that can be known before the former primary returns. */

@@ -19,6 +19,27 @@ enum FailoverGuard {
     CANCEL_REQUESTED(
             "an operator canceled it, or a BEFORE hook rejected the switchover",
             conditions -> acceptedRequest(conditions) instanceof OperatorRequest.Cancel),
+    ADOPTION_REQUESTED(
+            "an operator acknowledged a stale record, every agent responds, and exactly one node is a primary",
+            conditions -> acceptedRequest(conditions) instanceof OperatorRequest.Adopt && !conditions.usesFenceHook()),
+    WEBHOOK_ADOPTION_REQUESTED(
+            "an operator acknowledged the stale record of a webhook cluster, and named a HEALTHY node",
+            conditions -> acceptedRequest(conditions) instanceof OperatorRequest.Adopt && conditions.usesFenceHook()),
+    RESTORE_STAGED(
+            "a restore has recovered its data on a timeline that no primary has used, and every agent responds",
+            conditions -> acceptedRequest(conditions) instanceof OperatorRequest.BeginCutover),
+    RESTORE_INSTALLED(
+            "the restore has stopped all servers, and its node runs as the primary on a new timeline",
+            conditions -> acceptedRequest(conditions) instanceof OperatorRequest.CompleteCutover),
+    RESTORE_CANCELED(
+            "the restore failed or was canceled before it installed its data",
+            conditions -> acceptedRequest(conditions) instanceof OperatorRequest.CancelCutover),
+    POOLERS_PAUSED(
+            "the switchover awaits the poolers, and all have confirmed their pause",
+            conditions -> conditions.hasPoolerPauseResult(true)),
+    POOLER_PAUSE_FAILED(
+            "the switchover awaits the poolers, and one did not confirm its pause in time",
+            conditions -> conditions.hasPoolerPauseResult(false)),
     PRIMARY_SUSPECT(
             "the primary is UNHEALTHY or disconnected, has crashed with onCrash FAIL_OVER, has exceeded its start "
                     + "timeout or has stalled storage, and no requested restart is in progress",

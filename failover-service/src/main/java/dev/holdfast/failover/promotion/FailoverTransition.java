@@ -3,12 +3,24 @@ package dev.holdfast.failover.promotion;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
 
-/** A transition between two failover phases. */
+/** A row of the transition table. One that stays in its phase has an action that makes its guard false. */
 public record FailoverTransition(
         FailoverPhase from, FailoverGuard guard, FailoverPhase to, TransitionAction action, String reason) {
 
     /** Returns the event type under which this transition is journaled. */
     EventType eventType() {
+        return switch (guard) {
+            case ADOPTION_REQUESTED, WEBHOOK_ADOPTION_REQUESTED -> EventType.CLUSTER_BOOTSTRAPPED;
+            case RESTORE_STAGED -> EventType.RESTORE_CUTOVER_STARTED;
+            case RESTORE_INSTALLED -> EventType.CLUSTER_RESTORED;
+            case RESTORE_CANCELED -> EventType.RESTORE_CUTOVER_CANCELED;
+            case POOLERS_PAUSED -> EventType.POOLERS_PAUSED;
+            case POOLER_PAUSE_FAILED -> EventType.POOLER_PAUSE_FAILED;
+            default -> failoverEventType();
+        };
+    }
+
+    private EventType failoverEventType() {
         return switch (to) {
             case SUSPECTED -> EventType.PRIMARY_SUSPECTED;
             case FENCING -> EventType.FAILOVER_STARTED;

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.promotion;
 
+import static dev.holdfast.failover.promotion.FailoverGuard.ADOPTION_REQUESTED;
 import static dev.holdfast.failover.promotion.FailoverGuard.CANCEL_REQUESTED;
 import static dev.holdfast.failover.promotion.FailoverGuard.CANDIDATE_FORCED;
 import static dev.holdfast.failover.promotion.FailoverGuard.CANDIDATE_PROVEN;
@@ -11,6 +12,8 @@ import static dev.holdfast.failover.promotion.FailoverGuard.FENCING_TIMED_OUT_UN
 import static dev.holdfast.failover.promotion.FailoverGuard.FULLY_RECOVERED;
 import static dev.holdfast.failover.promotion.FailoverGuard.HEALTHY_AND_NO_ACTIVE_FAILOVER;
 import static dev.holdfast.failover.promotion.FailoverGuard.LEASED_PRIMARY_HEALTHY;
+import static dev.holdfast.failover.promotion.FailoverGuard.POOLERS_PAUSED;
+import static dev.holdfast.failover.promotion.FailoverGuard.POOLER_PAUSE_FAILED;
 import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_HEALTHY;
 import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_KEPT_SERVING;
 import static dev.holdfast.failover.promotion.FailoverGuard.PRIMARY_LOST;
@@ -21,19 +24,27 @@ import static dev.holdfast.failover.promotion.FailoverGuard.PROMOTED_LATE;
 import static dev.holdfast.failover.promotion.FailoverGuard.PROMOTION_TIMED_OUT;
 import static dev.holdfast.failover.promotion.FailoverGuard.QUORUM_FOLLOWING;
 import static dev.holdfast.failover.promotion.FailoverGuard.RECOVERY_TIMED_OUT;
+import static dev.holdfast.failover.promotion.FailoverGuard.RESTORE_CANCELED;
+import static dev.holdfast.failover.promotion.FailoverGuard.RESTORE_INSTALLED;
+import static dev.holdfast.failover.promotion.FailoverGuard.RESTORE_STAGED;
 import static dev.holdfast.failover.promotion.FailoverGuard.STALE_RECORD;
 import static dev.holdfast.failover.promotion.FailoverGuard.SWITCHOVER_FAILED;
 import static dev.holdfast.failover.promotion.FailoverGuard.SWITCHOVER_REQUESTED;
 import static dev.holdfast.failover.promotion.FailoverGuard.VERIFICATION_TIMED_OUT;
 import static dev.holdfast.failover.promotion.FailoverGuard.VERIFIED;
+import static dev.holdfast.failover.promotion.FailoverGuard.WEBHOOK_ADOPTION_REQUESTED;
 import static dev.holdfast.failover.promotion.TransitionAction.ABORT;
+import static dev.holdfast.failover.promotion.TransitionAction.ADOPT;
 import static dev.holdfast.failover.promotion.TransitionAction.CANCEL;
 import static dev.holdfast.failover.promotion.TransitionAction.CONFIRM;
 import static dev.holdfast.failover.promotion.TransitionAction.DESIGNATE;
 import static dev.holdfast.failover.promotion.TransitionAction.FINISH;
+import static dev.holdfast.failover.promotion.TransitionAction.NEW_EPOCH;
 import static dev.holdfast.failover.promotion.TransitionAction.NONE;
+import static dev.holdfast.failover.promotion.TransitionAction.RESTORE;
 import static dev.holdfast.failover.promotion.TransitionAction.RETRY;
 import static dev.holdfast.failover.promotion.TransitionAction.START;
+import static dev.holdfast.failover.promotion.TransitionAction.STOP_AWAITING_POOLERS;
 import static dev.holdfast.model.replication.FailoverPhase.BLOCKED;
 import static dev.holdfast.model.replication.FailoverPhase.FENCING;
 import static dev.holdfast.model.replication.FailoverPhase.PROMOTING;
@@ -61,6 +72,16 @@ final class FailoverTransitions {
             staleRecordTransition(REPOINTING),
             staleRecordTransition(VERIFYING),
             staleRecordTransition(RECOVERING),
+            cutoverTransition(STEADY),
+            cutoverTransition(SUSPECTED),
+            cutoverTransition(REPOINTING),
+            cutoverTransition(VERIFYING),
+            cutoverTransition(RECOVERING),
+            cutoverTransition(BLOCKED),
+            transition(BLOCKED, RESTORE_INSTALLED, STEADY, RESTORE, "the old data and its guarantees are discarded"),
+            transition(BLOCKED, RESTORE_CANCELED, SUSPECTED, NEW_EPOCH, "the old primary is started again or replaced"),
+            transition(BLOCKED, ADOPTION_REQUESTED, STEADY, ADOPT, "no other control plane manages the cluster"),
+            transition(BLOCKED, WEBHOOK_ADOPTION_REQUESTED, REPOINTING, ADOPT, "each node is told its role again"),
             transition(
                     STEADY,
                     SWITCHOVER_REQUESTED,
@@ -122,6 +143,13 @@ final class FailoverTransitions {
                     BLOCKED,
                     ABORT,
                     "only unreachable nodes know which writes were acknowledged"),
+            transition(FENCING, POOLERS_PAUSED, FENCING, STOP_AWAITING_POOLERS, "clients wait while the primary stops"),
+            transition(
+                    FENCING,
+                    POOLER_PAUSE_FAILED,
+                    FENCING,
+                    STOP_AWAITING_POOLERS,
+                    "clients may get errors, but aborting could turn the switchover into a failover"),
             transition(PROMOTING, PROMOTED, REPOINTING, CONFIRM, "the epoch has a primary"),
             transition(
                     PROMOTING,
@@ -159,8 +187,8 @@ final class FailoverTransitions {
         this.transitions = List.copyOf(transitions);
         Set<List<Object>> seen = new HashSet<>();
         for (FailoverTransition transition : transitions) {
-            if (transition.from() == transition.to()) {
-                throw new IllegalArgumentException("A transition must change the phase: " + transition);
+            if (transition.from() == transition.to() && transition.action() == NONE) {
+                throw new IllegalArgumentException("A transition must change the record: " + transition);
             }
             if (!seen.add(List.of(transition.from(), transition.guard()))) {
                 throw new IllegalArgumentException("Duplicate transition for the same phase and guard: " + transition);
@@ -179,6 +207,10 @@ final class FailoverTransitions {
                 BLOCKED,
                 NONE,
                 "the stored guarantees may no longer hold, so no action is based on them");
+    }
+
+    private static FailoverTransition cutoverTransition(FailoverPhase from) {
+        return transition(from, RESTORE_STAGED, BLOCKED, NEW_EPOCH, "only the restore sends commands in the new epoch");
     }
 
     private static FailoverTransition transition(

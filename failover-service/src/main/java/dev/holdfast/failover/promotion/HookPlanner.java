@@ -52,6 +52,8 @@ public final class HookPlanner {
                 case FAILOVER_CANCELLED ->
                     withAfterHooks(Outcome.CANCELLED, runs, declared, activeFailover.get(), record);
                 case FAILOVER_ABORTED -> withAfterHooks(Outcome.ABORTED, runs, declared, activeFailover.get(), record);
+                // The record was replaced, so its failover has no outcome.
+                case CLUSTER_RESTORED, CLUSTER_BOOTSTRAPPED -> runs.withoutActiveFailover();
                 default -> runs;
             };
         }

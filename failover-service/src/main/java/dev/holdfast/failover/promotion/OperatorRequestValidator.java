@@ -20,7 +20,7 @@ final class OperatorRequestValidator {
     private OperatorRequestValidator() {}
 
     static Optional<Rejection> rejection(FailoverConditions conditions, OperatorRequest request) {
-        Optional<Rejection> stale = conditions.staleRecordRejection();
+        Optional<Rejection> stale = conditions.staleRecordRejection().filter(block -> !appliesTo(block, request));
         if (stale.isPresent()) {
             return stale;
         }
@@ -35,10 +35,22 @@ final class OperatorRequestValidator {
             case OperatorRequest.Reinitialize clone -> NodeMaintenancePlanner.rejection(conditions, clone);
             case OperatorRequest.Restart restart -> NodeMaintenancePlanner.rejection(conditions, restart);
             case OperatorRequest.Degrade _ -> new SyncQuorumPlanner(conditions).degradeRejection();
+            case OperatorRequest.Adopt _ ->
+                conditions.staleRecordRejection().isPresent()
+                        ? Optional.empty()
+                        : rejection(Rejection.Code.NO_FAILOVER_IN_PROGRESS, "the record is not stale");
+            case OperatorRequest.Cutover cutover -> CutoverPlanner.rejection(conditions, cutover);
             case Cancel _ -> cancelRejection(conditions);
             case Failover failover -> failoverRejection(conditions, failover);
             case Switchover switchover -> switchoverRejection(conditions, switchover);
         };
+    }
+
+    /** Returns whether the request is meant for a record with this block, which rejects all others. */
+    private static boolean appliesTo(Rejection block, OperatorRequest request) {
+        return block.code() == Rejection.Code.STALE_RECORD
+                ? request instanceof OperatorRequest.Adopt
+                : block.code() == Rejection.Code.RESTORE_IN_PROGRESS && request instanceof OperatorRequest.Cutover;
     }
 
     private static Optional<Rejection> cancelRejection(FailoverConditions conditions) {

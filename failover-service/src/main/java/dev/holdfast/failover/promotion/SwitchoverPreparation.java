@@ -119,7 +119,10 @@ record SwitchoverPreparation(FailoverConditions conditions) {
             mayStop = isPrepared && (toRepoint.isEmpty() || isTimeToStop());
         }
         if (mayStop && !conditions.isFenced(conditions.primary())) {
-            commands.add(new NodeCommand.Fence(conditions.primary(), fencingToken(), ShutdownMode.FAST));
+            commands.add(
+                    conditions.record().awaitsPoolers()
+                            ? new NodeCommand.PausePoolers(conditions.primary(), fencingToken())
+                            : new NodeCommand.Fence(conditions.primary(), fencingToken(), ShutdownMode.FAST));
         }
         return commands;
     }

@@ -30,7 +30,11 @@ enum TransitionAction {
     CONFIRM("records the primary's timeline", TransitionAction::confirmPrimary),
     ABORT("delays the next attempt", TransitionAction::abortFailover),
     CANCEL("increments the epoch and delays the next attempt", TransitionAction::cancelFailover),
-    FINISH("ends the failover", TransitionAction::finishFailover);
+    FINISH("ends the failover", TransitionAction::finishFailover),
+    NEW_EPOCH("increments the epoch", conditions -> conditions.with(withNextEpoch(conditions.record()))),
+    STOP_AWAITING_POOLERS("lets the switchover stop the primary", TransitionAction::stopAwaitingPoolers),
+    RESTORE("replaces the record in a new epoch, and has all other nodes cloned", TransitionAction::adoptRestoredNode),
+    ADOPT("replaces the record in a new epoch", TransitionAction::adoptFoundPrimary);
 
     private final String description;
 
@@ -73,18 +77,15 @@ enum TransitionAction {
                         Optional.empty());
             case Switchover switchover ->
                 new ActiveFailover(
-                        ActiveFailover.Kind.SWITCHOVER,
-                        conditions.primary(),
-                        conditions.snapshot().now(),
-                        describeCause(switchover.operator(), switchover.reason()),
-                        switchover.target(),
-                        Optional.empty(),
-                        Optional.empty());
-            case OperatorRequest.Cancel _ -> automaticFailover(conditions);
-            case OperatorRequest.AcknowledgeFlapping _ -> automaticFailover(conditions);
-            case OperatorRequest.Reinitialize _ -> automaticFailover(conditions);
-            case OperatorRequest.Restart _ -> automaticFailover(conditions);
-            case OperatorRequest.Degrade _ -> automaticFailover(conditions);
+                                ActiveFailover.Kind.SWITCHOVER,
+                                conditions.primary(),
+                                conditions.snapshot().now(),
+                                describeCause(switchover.operator(), switchover.reason()),
+                                switchover.target(),
+                                Optional.empty(),
+                                Optional.empty())
+                        .withAwaitingPoolers(conditions.snapshot().hasPoolers());
+            default -> automaticFailover(conditions);
         };
     }
 
@@ -132,7 +133,9 @@ enum TransitionAction {
     /** In a new epoch, standbys may follow the old primary again, so earlier fencing proofs no longer hold. */
     private static PrimaryRecord withNextEpoch(PrimaryRecord record) {
         return record.with(PrimaryLeasePolicy.inNewEpoch(record.primaryState()))
-                .with(record.activeFailover().map(activeFailover -> activeFailover.withCatchingUp(Optional.empty())))
+                .with(record.activeFailover()
+                        .map(activeFailover ->
+                                activeFailover.withCatchingUp(Optional.empty()).withAwaitingPoolers(false)))
                 .withFencingToken(new FencingToken(
                         record.fencingToken().epoch() + 1, record.fencingToken().step()));
     }
@@ -257,6 +260,28 @@ enum TransitionAction {
                         .downSince()
                         .map(ignored -> conditions.snapshot().now()))
                 : primaryState;
+    }
+
+    private static FailoverConditions stopAwaitingPoolers(FailoverConditions conditions) {
+        PrimaryRecord record = conditions.record();
+        return conditions.with(
+                record.with(record.activeFailover().map(failover -> failover.withAwaitingPoolers(false))));
+    }
+
+    private static FailoverConditions adoptRestoredNode(FailoverConditions conditions) {
+        var request = (OperatorRequest.CompleteCutover)
+                conditions.snapshot().request().orElseThrow();
+        return conditions.with(CutoverPlanner.restoredRecord(conditions, request));
+    }
+
+    /** The agents that made the record stale may have been removed, so the stored epoch can be the highest one. */
+    private static FailoverConditions adoptFoundPrimary(FailoverConditions conditions) {
+        PrimaryRecord found =
+                ((OperatorRequest.Adopt) conditions.snapshot().request().orElseThrow()).found();
+        long epoch = Math.max(
+                found.fencingToken().epoch(), conditions.record().fencingToken().epoch() + 1);
+        return conditions.with(found.withFencingToken(
+                new FencingToken(epoch, found.fencingToken().step())));
     }
 
     private static FailoverConditions finishFailover(FailoverConditions conditions) {

@@ -13,12 +13,14 @@ import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.PolledStep;
 import dev.holdfast.failover.primary.PrimaryDecisionInput;
+import dev.holdfast.failover.primary.PrimaryJournal;
 import dev.holdfast.failover.promotion.BootstrapDecision;
+import dev.holdfast.failover.promotion.CutoverPlanner;
+import dev.holdfast.failover.promotion.FailoverDecider;
+import dev.holdfast.failover.promotion.FailoverDecision;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
@@ -31,7 +33,6 @@ import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,18 +44,12 @@ import java.util.stream.Collectors;
 import org.springframework.web.client.RestClientException;
 
 /**
- * Replaces a cluster's data with a recovered database. While it does, the primary record is blocked in an epoch of its
- * own, so the failover controller sends no commands, and agents reject those that it sent earlier. Each method blocks,
- * is idempotent, and returns empty to be called again.
+ * Replaces a cluster's data with a recovered database. It sends the commands, and asks the {@link FailoverDecider} for
+ * each change of the primary record. Each method blocks, is idempotent, and returns empty to be called again.
  */
 final class RestoreCutover {
 
-    /** The journal events of a cutover. */
-    enum Event implements JournalEventType {
-        RESTORE_CUTOVER_STARTED,
-        RESTORE_CUTOVER_CANCELED,
-        CLUSTER_RESTORED
-    }
+    private static final String ACTOR = PrimaryJournal.SERVICE_ACTOR;
 
     /** After this time, the restored primary is adopted without a verdict, because observers may be down. */
     private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(30);
@@ -100,50 +95,39 @@ final class RestoreCutover {
 
     /** Blocks the primary record in a new epoch, once every agent responds and no failover is changing roles. */
     Optional<StepResult> suspend() {
-        Collection<AgentReport> reports = reports().values();
+        Map<NodeId, AgentReport> reports = reports();
         return changeRecord(RestoreOperations.SUSPEND, (change, stored) -> {
-            PrimaryRecord record = stored.record();
-            if (record.blocked().equals(Optional.of(rejection()))) {
+            if (CutoverPlanner.installToken(stored.record(), restoreId()).isPresent()) {
                 return PolledStep.succeeded("Automatic failover is suspended.");
             }
-            if (record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING) {
-                return Optional.empty();
+            var begin = new OperatorRequest.BeginCutover(
+                    epochOf(stored), ACTOR, restoreId(), parameters.target().describe(), parameters.reservedTimeline());
+            Optional<Rejection> rejected = submit(change, stored, reports, begin);
+            if (rejected.isEmpty()) {
+                return PolledStep.succeeded("Suspended automatic failover.");
             }
-            if (record.blocked().map(Rejection::code).equals(Optional.of(Rejection.Code.STALE_RECORD))
-                    || reports.stream()
-                            .anyMatch(report -> report.acceptedToken().compareTo(record.fencingToken()) > 0)) {
-                return PolledStep.failed("The stored primary record is stale; resolve STALE_RECORD first.");
-            }
-            if (record.primaryState().highestTimeline() > parameters.reservedTimeline()) {
-                return PolledStep.failed(
-                        "A failover happened during the restore and may have used the timeline ID of the"
-                                + " restored data; start the restore again.");
-            }
-            // The fence uses the step before this one, so that a delayed fence cannot stop the restored server.
-            PrimaryRecord suspended = record.withFencingToken(nextEpoch(record, 2))
-                    .transitionTo(FailoverPhase.BLOCKED, change.now(), Optional.of(rejection()));
-            write(
-                    change,
-                    stored.with(suspended),
-                    Event.RESTORE_CUTOVER_STARTED,
-                    "Stopping all servers to restore the cluster to "
-                            + parameters.target().describe());
-            return PolledStep.succeeded("Suspended automatic failover.");
+            return switch (rejected.get().code()) {
+                case OPERATION_IN_PROGRESS, AGENT_UNREACHABLE -> Optional.empty();
+                case FORKED_TIMELINE ->
+                    PolledStep.failed("A failover happened during the restore and may have used the timeline ID of the"
+                            + " restored data; start the restore again.");
+                default -> PolledStep.failed("Cannot start the cutover; first resolve " + rejected.get());
+            };
         });
     }
 
     /** Stops every server. The primary comes first, so that it stops cleanly with its standbys. */
     Optional<StepResult> fence() {
-        Optional<FencingToken> token = cutoverToken();
+        Optional<FencingToken> token =
+                cluster.primary().flatMap(stored -> CutoverPlanner.fenceToken(stored.record(), restoreId()));
         if (token.isEmpty()) {
             return PolledStep.failed("The cluster was declared again during the restore.");
         }
-        FencingToken earlier = new FencingToken(token.get().epoch(), token.get().step() - 1);
         Optional<Node> primary = BackupOperations.primaryNode(cluster);
         for (Node node : cluster.nodes().stream()
                 .sorted(Comparator.comparing(member -> !primary.equals(Optional.of(member))))
                 .toList()) {
-            CommandResponse response = send(node, earlier, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+            CommandResponse response = send(node, token.get(), new CommandAction.Fence(CommandAction.FenceMode.FAST));
             if (response.outcome() == CommandOutcome.FAILED) {
                 return PolledStep.failed("Cannot stop the server of " + node.id() + ": " + response.detail());
             }
@@ -202,43 +186,27 @@ final class RestoreCutover {
         if (started.filter(result -> result.state() == StepState.SUCCEEDED).isEmpty()) {
             return started;
         }
-        var reports = decisionReports(Map.of(node.id(), reportOf(node)));
+        Map<NodeId, AgentReport> reports = Map.of(node.id(), reportOf(node));
         return changeRecord(RestoreOperations.ADOPT, (change, stored) -> {
-            ClusterSnapshot current = change.clusterSnapshot(stored.cluster()).orElseThrow();
-            boolean mayAdopt = stored.record().blocked().equals(Optional.of(rejection()))
-                    && reports.values().stream().allMatch(report -> report.isPrimary())
-                    && (BackupOperations.isHealthy(current, node)
-                            || change.now().isAfter(startedAt.plus(VERDICT_TIMEOUT)));
-            if (!mayAdopt) {
+            if (!BackupOperations.isHealthy(
+                            change.clusterSnapshot(stored.cluster()).orElseThrow(), node)
+                    && !change.now().isAfter(startedAt.plus(VERDICT_TIMEOUT))) {
                 return Optional.empty();
             }
-            PrimaryRecord record = PrimaryDecisionInput.of(change, current, reports)
-                    .restoredRecord(node.id(), nextEpoch(stored.record(), 1));
-            write(
-                    change,
-                    stored.with(record)
-                            .withScheduled(Optional.empty())
-                            .withHooks(stored.hooks().withoutActiveFailover()),
-                    Event.CLUSTER_RESTORED,
-                    "Restored the cluster to " + parameters.target().describe() + " with primary " + node.id()
-                            + " on timeline " + record.primaryState().timeline());
-            return PolledStep.succeeded(node.id() + " is the primary.");
+            var complete = new OperatorRequest.CompleteCutover(
+                    epochOf(stored), ACTOR, restoreId(), parameters.target().describe(), node.id());
+            return submit(change, stored.withScheduled(Optional.empty()), reports, complete)
+                            .isEmpty()
+                    ? PolledStep.succeeded(node.id() + " is the primary.")
+                    : Optional.empty();
         });
     }
 
     /** Hands the unchanged data back to the failover controller, which starts the old primary or replaces it. */
     Optional<StepResult> resume(String step) {
         return changeRecord(step, (change, stored) -> {
-            PrimaryRecord record = stored.record();
-            if (record.blocked().equals(Optional.of(rejection()))) {
-                PrimaryRecord resumed = record.withFencingToken(nextEpoch(record, 1))
-                        .transitionTo(FailoverPhase.SUSPECTED, change.now(), Optional.empty());
-                write(
-                        change,
-                        stored.with(resumed),
-                        Event.RESTORE_CUTOVER_CANCELED,
-                        "Starting the servers again with their old data");
-            }
+            // The request is rejected only if this restore has not blocked the record, so there is nothing to undo.
+            submit(change, stored, Map.of(), new OperatorRequest.CancelCutover(epochOf(stored), ACTOR, restoreId()));
             return PolledStep.succeeded("Automatic failover is active.");
         });
     }
@@ -261,29 +229,30 @@ final class RestoreCutover {
         });
     }
 
-    private void write(StateChange change, ClusterPrimary next, Event type, String message) {
-        long epoch = next.record().fencingToken().epoch();
-        change.record(JournalEntry.of(type, "failover-service", message + " (epoch " + epoch + ").")
-                .about(next.cluster())
-                .with(Map.of("operation", operation.toString(), "epoch", epoch)));
-        change.put(next);
+    /** Stores the decision on the request, or returns why the request is rejected. */
+    private Optional<Rejection> submit(
+            StateChange change, ClusterPrimary stored, Map<NodeId, AgentReport> reports, OperatorRequest request) {
+        ClusterSnapshot current = change.clusterSnapshot(stored.cluster()).orElseThrow();
+        FailoverDecision decision = new FailoverDecider()
+                .decide(PrimaryDecisionInput.of(change, current, decisionReports(reports))
+                        .withRequest(request)
+                        .toSnapshot(stored));
+        if (decision.rejection().isEmpty()) {
+            PrimaryJournal.store(change, stored, decision, ACTOR);
+        }
+        return decision.rejection();
     }
 
-    private Rejection rejection() {
-        return new Rejection(
-                Rejection.Code.RESTORE_IN_PROGRESS, "restore " + operation + " is replacing the cluster's data");
+    private String restoreId() {
+        return operation.toString();
+    }
+
+    private static long epochOf(ClusterPrimary stored) {
+        return stored.record().fencingToken().epoch();
     }
 
     private Optional<FencingToken> cutoverToken() {
-        return cluster.primary()
-                .map(ClusterPrimary::record)
-                .filter(record -> record.blocked().equals(Optional.of(rejection())))
-                .map(PrimaryRecord::fencingToken);
-    }
-
-    private static FencingToken nextEpoch(PrimaryRecord record, int steps) {
-        return new FencingToken(
-                record.fencingToken().epoch() + 1, record.fencingToken().step() + steps);
+        return cluster.primary().flatMap(stored -> CutoverPlanner.installToken(stored.record(), restoreId()));
     }
 
     private CommandResponse send(Node node, FencingToken token, CommandAction action) {
@@ -316,6 +285,6 @@ final class RestoreCutover {
 
     private Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> decisionReports(
             Map<NodeId, AgentReport> reports) {
-        return survey.toDecisionReports(new ClusterAgentClient.StatusResponses(reports, Map.of(), 0));
+        return survey.toDecisionReports(reports);
     }
 }

@@ -39,6 +39,7 @@ public enum WebhookAction {
                     NodeCommand.Synchronize _,
                     NodeCommand.Lease _,
                     NodeCommand.Release _,
+                    NodeCommand.PausePoolers _,
                     NodeCommand.Restart _,
                     NodeCommand.Configure _,
                     NodeCommand.DropSlots _ -> Optional.empty();

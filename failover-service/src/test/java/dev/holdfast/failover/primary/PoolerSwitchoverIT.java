@@ -89,7 +89,7 @@ class PoolerSwitchoverIT {
         assertThat(pauses()).isEmpty();
         assertThat(List.of(
                         revisionOf(PoolerEvent.POOLERS_PAUSING),
-                        revisionOf(PoolerEvent.POOLERS_PAUSED),
+                        revisionOf(EventType.POOLERS_PAUSED),
                         revisionOf(EventType.PRIMARY_CHANGED),
                         revisionOf(PoolerEvent.POOLERS_RESUMED)))
                 .isSorted();
@@ -127,7 +127,7 @@ class PoolerSwitchoverIT {
         switchOver();
 
         awaitEvent(EventType.FAILOVER_COMPLETED);
-        assertThat(awaitEvent(PoolerEvent.POOLERS_PAUSED).entry().message()).contains("Already paused");
+        assertThat(awaitEvent(EventType.POOLERS_PAUSED).entry().message()).contains("Already paused");
         assertThat(pauses()).isEmpty();
         assertThat(bouncer.isPaused()).isTrue();
     }
@@ -140,12 +140,12 @@ class PoolerSwitchoverIT {
 
             switchOver();
 
-            assertThat(awaitEvent(PoolerEvent.POOLER_PAUSE_FAILED).entry().message())
+            assertThat(awaitEvent(EventType.POOLER_PAUSE_FAILED).entry().message())
                     .contains(
                             "Paused PgBouncer " + bouncer.address(),
                             "cannot connect to " + address + "/app: timed out");
             assertThat(revisionOf(EventType.FAILOVER_PROMOTING))
-                    .isGreaterThan(revisionOf(PoolerEvent.POOLER_PAUSE_FAILED));
+                    .isGreaterThan(revisionOf(EventType.POOLER_PAUSE_FAILED));
         }
     }
 
@@ -276,7 +276,7 @@ class PoolerSwitchoverIT {
     private void switchOverUntilFence() {
         clusters.agent(DB, "a").failingCommands.add(CommandAction.Fence.class);
         switchOver();
-        awaitEvent(PoolerEvent.POOLERS_PAUSED);
+        awaitEvent(EventType.POOLERS_PAUSED);
     }
 
     private List<PoolerPause> pauses() {

@@ -7,7 +7,7 @@ import dev.holdfast.failover.agent.AgentStatusPoller;
 import dev.holdfast.failover.agent.PostgresDriver;
 import dev.holdfast.failover.consistency.ConsistencyChecker;
 import dev.holdfast.failover.hook.HookDispatcher;
-import dev.holdfast.failover.pooler.PoolerGate;
+import dev.holdfast.failover.pooler.PoolerPauser;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.StoreFixtures;
@@ -50,7 +50,7 @@ class PrimaryLeaseRenewalTest {
                     new HookDispatcher(DB, clusters.web, Runnable::run, System::nanoTime, () -> {}),
                     new ConsistencyChecker(DB, clusters.agentClients, Runnable::run, Duration.ZERO, () -> {}),
                     new DeferrableWork(),
-                    new PoolerGate(
+                    new PoolerPauser(
                             new ReconcilerRuntime(
                                     clusters.store,
                                     clusters.store,

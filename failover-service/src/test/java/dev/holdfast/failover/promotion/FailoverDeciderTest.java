@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
@@ -453,8 +454,8 @@ class FailoverDeciderTest {
     @Test
     void coversEveryTransition() {
         Set<FailoverTransition> applied = new HashSet<>();
-        for (FailoverScenario failoverScenario : scenarios()) {
-            applied.addAll(failoverScenario.decide().transitions());
+        for (List<FailoverScenario> group : List.of(scenarios(), cutoverScenarios(), adoptionAndPoolerScenarios())) {
+            group.forEach(scenario -> applied.addAll(scenario.decide().transitions()));
         }
         assertThat(FailoverTransitions.TABLE.transitions())
                 .allSatisfy(transition -> assertThat(applied).contains(transition));
@@ -566,6 +567,46 @@ class FailoverDeciderTest {
                 FailoverScenario.verifying(),
                 FailoverScenario.recovering())) {
             scenarios.add(StaleRecordTest.restored(failoverScenario));
+        }
+        return scenarios;
+    }
+
+    private static List<FailoverScenario> cutoverScenarios() {
+        List<FailoverScenario> scenarios = new ArrayList<>();
+        for (FailoverScenario scenario : List.of(
+                new FailoverScenario(),
+                suspected(new FailoverScenario()),
+                FailoverScenario.repointing(),
+                FailoverScenario.verifying(),
+                FailoverScenario.recovering(),
+                blocked())) {
+            long epoch = scenario.record.fencingToken().epoch();
+            scenarios.add(withRequest(scenario, new OperatorRequest.BeginCutover(epoch, "test", "r", "now", 2)));
+        }
+        for (OperatorRequest end : List.of(
+                new OperatorRequest.CompleteCutover(2, "test", "r", "now", B),
+                new OperatorRequest.CancelCutover(2, "test", "r"))) {
+            FailoverScenario begun =
+                    withRequest(new FailoverScenario(), new OperatorRequest.BeginCutover(1, "test", "r", "now", 1));
+            begun.decide();
+            begun.reportPrimary(B, 2, 50, SyncQuorum.NONE);
+            scenarios.add(withRequest(begun, end));
+        }
+        return scenarios;
+    }
+
+    private static List<FailoverScenario> adoptionAndPoolerScenarios() {
+        List<FailoverScenario> scenarios = new ArrayList<>();
+        for (var durability : List.of(FailoverPolicy.Durability.QUORUM, FailoverPolicy.Durability.FENCE)) {
+            FailoverScenario stale = StaleRecordTest.restored(new FailoverScenario());
+            stale.policy = FailoverScenario.policy(durability, FailoverPolicy.OnCrash.FAIL_OVER);
+            scenarios.add(withRequest(stale, new OperatorRequest.Adopt(1, "alice", stale.record)));
+        }
+        for (boolean confirmed : List.of(true, false)) {
+            FailoverScenario pausing = new FailoverScenario();
+            pausing.hasPoolers = true;
+            pausing.poolerPause = Optional.of(new FailoverSnapshot.PoolerPauseResult(2, confirmed, ""));
+            scenarios.add(withRequest(pausing, new OperatorRequest.Switchover(1, "alice", Optional.empty(), "")));
         }
         return scenarios;
     }

@@ -53,6 +53,8 @@ final class FailoverScenario {
     Map<String, String> parameters = Map.of();
     Optional<Instant> failingSince = Optional.empty();
     boolean consistencyChecked = true;
+    boolean hasPoolers;
+    Optional<FailoverSnapshot.PoolerPauseResult> poolerPause = Optional.empty();
     PrimaryRecord record;
 
     /** The exposure in subsequent reports. */
@@ -274,7 +276,9 @@ final class FailoverScenario {
                 parameters,
                 failingSince,
                 consistencyChecked,
-                Optional.empty());
+                Optional.empty(),
+                hasPoolers,
+                poolerPause);
     }
 
     FailoverDecision decide() {

@@ -47,17 +47,27 @@ class FailoverStatesDocumentTest {
                 condition holds is applied. Each change is stored by compare-and-set before its commands are sent.
                 [ADR 10](../adr/0010-failover-protocol.md) explains the protocol.
 
+                Only these transitions change the phase or the epoch. Every change of the record, including one of the quorum or
+                the lease within a phase, increases the step of the fencing token.
+
                 | State | Description |
                 |---|---|
                 """.formatted(DOCUMENT.regenerateCommand()));
         for (FailoverPhase phase : FailoverPhase.values()) {
             text.append("| %s | %s |\n".formatted(phase, phase.description()));
         }
-        text.append("\n```mermaid\nstateDiagram-v2\n    [*] --> STEADY\n");
+        text.append("\n```mermaid\nstateDiagram-v2\n");
+        for (InitialTransition initial : InitialTransition.values()) {
+            text.append("    [*] --> %s: %s\n".formatted(initial.to(), initial));
+        }
         for (FailoverTransition transition : FailoverTransitions.TABLE.transitions()) {
             text.append("    %s --> %s: %s\n".formatted(transition.from(), transition.to(), transition.guard()));
         }
-        text.append("```\n");
+        text.append("```\n\n## No record\n\n| Condition | Next state | Rationale |\n|---|---|---|\n");
+        for (InitialTransition initial : InitialTransition.values()) {
+            text.append("| %s (`%s`) | %s | %s |\n"
+                    .formatted(initial.condition(), initial, initial.to(), initial.reason()));
+        }
         for (FailoverPhase phase : FailoverPhase.values()) {
             text.append(
                     "\n## %s\n\n| Condition | Next state | Action | Rationale |\n|---|---|---|---|\n".formatted(phase));

@@ -12,6 +12,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,20 @@ class StaleRecordTest {
         assertThat(decision.blockedReason().map(Rejection::code)).contains(Rejection.Code.STALE_RECORD);
         assertThat(decision.record().primaryState()).isEqualTo(decision.before().primaryState());
         assertThat(decision.commands()).isEmpty();
+    }
+
+    @Test
+    void adoptionAdvancesTheTokenEvenIfTheRemainingAgentsHaveOlderOnes() {
+        PrimaryRecord found = PrimaryRecord.initial(B, 2, SyncQuorum.NONE, failoverScenario.now);
+        failoverScenario.request = Optional.of(new OperatorRequest.Adopt(1, "alice", found));
+
+        FailoverDecision decision = failoverScenario.decide();
+
+        assertThat(decision.transitions())
+                .extracting(FailoverTransition::guard)
+                .containsExactly(FailoverGuard.STALE_RECORD, FailoverGuard.ADOPTION_REQUESTED);
+        assertThat(decision.record().primaryState().primary()).isEqualTo(B);
+        assertThat(decision.record().fencingToken()).isEqualTo(new FencingToken(2, 2));
     }
 
     @Test

@@ -130,6 +130,8 @@ class SyntheticAgentReportsTest {
                 Map.of(),
                 Optional.empty(),
                 true,
+                Optional.empty(),
+                false,
                 Optional.empty()));
         record = decision.record();
         return decision;

@@ -152,6 +152,16 @@ public enum EventType implements JournalEventType {
     EVACUATION_ENDED,
     /** Kubernetes discovery added, changed or removed nodes. */
     NODES_DISCOVERED,
+    /** The poolers have confirmed their pause, and the switchover stops the primary. */
+    POOLERS_PAUSED,
+    /** A pooler did not confirm its pause. The switchover continues. */
+    POOLER_PAUSE_FAILED,
+    /** A restore has blocked failover, and stops all servers. */
+    RESTORE_CUTOVER_STARTED,
+    /** A restore ended before it replaced any data, and the servers are started again. */
+    RESTORE_CUTOVER_CANCELED,
+    /** The node with the restored data is the primary. */
+    CLUSTER_RESTORED,
     /** Stands for any type that a feature or a newer version declares. Never recorded. */
     UNKNOWN;
 

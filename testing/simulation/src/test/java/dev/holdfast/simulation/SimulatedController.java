@@ -167,6 +167,8 @@ final class SimulatedController {
                 Map.of(),
                 Optional.empty(),
                 true,
+                Optional.empty(),
+                false,
                 Optional.empty());
     }
 

@@ -301,8 +301,8 @@ final class SimulatedNode {
                     leased = false;
                 }
             }
-            case NodeCommand.Verify ignored ->
-                throw new IllegalStateException("Verify is simulated by the controller, not by the agent");
+            case NodeCommand.Verify _, NodeCommand.PausePoolers _ ->
+                throw new IllegalStateException(order + " is simulated by the controller, not by the agent");
         }
     }
 

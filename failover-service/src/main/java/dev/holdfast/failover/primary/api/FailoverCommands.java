@@ -159,8 +159,7 @@ public final class FailoverCommands {
                 .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD)
                 .isPresent();
         if (isStaleRecord && request instanceof OperatorRequest.AcknowledgeFlapping acknowledgment) {
-            BootstrapDecision adoption = input.decideAdoption(acknowledgment.primary(), change.revision());
-            return adoptCurrentPrimary(change, stored, adoption, request.operator());
+            return adoptCurrentPrimary(change, stored, input, acknowledgment);
         }
         if (decision.rejection().isPresent()) {
             // Any other pending transition is left to the replica that owns the cluster.
@@ -174,15 +173,20 @@ public final class FailoverCommands {
     }
 
     /** Replaces a stale record. The operator has confirmed that no other control plane manages the cluster. */
-    private static Outcome adoptCurrentPrimary(
-            StateChange change, ClusterPrimary stored, BootstrapDecision adoption, String operator) {
-        return switch (adoption) {
-            case BootstrapDecision.Adopt adopt ->
-                // Any failover that was running in the stale record has ended.
-                Outcome.accepted(PrimaryJournal.recordBootstrap(
-                        change,
-                        stored.with(adopt.record()).withHooks(stored.hooks().withoutActiveFailover()),
-                        operator));
+    private Outcome adoptCurrentPrimary(
+            StateChange change,
+            ClusterPrimary stored,
+            PrimaryDecisionInput input,
+            OperatorRequest.AcknowledgeFlapping request) {
+        String operator = request.operator();
+        return switch (input.decideAdoption(request.primary(), change.revision())) {
+            case BootstrapDecision.Adopt(var found) -> {
+                var adopt =
+                        new OperatorRequest.Adopt(stored.record().fencingToken().epoch(), operator, found);
+                FailoverDecision decision =
+                        decider.decide(input.withRequest(adopt).toSnapshot(stored));
+                yield Outcome.accepted(PrimaryJournal.store(change, stored, decision, operator));
+            }
             case BootstrapDecision.Wait waiting ->
                 reject(change, stored, operator, new Rejection(Rejection.Code.STALE_RECORD, waiting.reason()));
             case BootstrapDecision.Create create ->

@@ -24,6 +24,8 @@ import java.util.Optional;
  * @param failingSince when an UNHEALTHY primary last passed a health check; empty for any other verdict
  * @param consistencyChecked whether the consistency check of this epoch is done or not required
  * @param operation the operation running on the cluster, such as a rolling restart
+ * @param hasPoolers whether the cluster declares poolers, which a switchover pauses before it stops the primary
+ * @param poolerPause the result of this controller's latest attempt to pause the poolers
  */
 @RecordBuilder
 public record FailoverSnapshot(
@@ -39,7 +41,9 @@ public record FailoverSnapshot(
         Map<String, String> parameters,
         Optional<Instant> failingSince,
         boolean consistencyChecked,
-        Optional<ActiveOperation> operation)
+        Optional<ActiveOperation> operation,
+        boolean hasPoolers,
+        Optional<PoolerPauseResult> poolerPause)
         implements FailoverSnapshotBuilder.With {
 
     /**
@@ -57,6 +61,13 @@ public record FailoverSnapshot(
 
     /** The result of writing a test row on the epoch's primary and reading it back. */
     public record WriteVerification(long epoch, boolean passed, String detail) {}
+
+    /**
+     * The result of pausing the poolers for the switchover of an epoch.
+     *
+     * @param confirmed whether every declared pooler confirmed that it is paused
+     */
+    public record PoolerPauseResult(long epoch, boolean confirmed, String detail) {}
 
     public FailoverSnapshot with(PrimaryRecord next) {
         return withRecord(next);

@@ -98,6 +98,9 @@ public sealed interface NodeCommand {
     /** Lets the primary run without a lease. */
     record Release(NodeId node, FencingToken fencingToken) implements NodeCommand {}
 
+    /** Pauses the poolers in front of the primary. Performed by the controller, not by an agent. */
+    record PausePoolers(NodeId node, FencingToken fencingToken) implements NodeCommand {}
+
     /** Writes a test row on the primary and reads it back. Performed by the controller, not by an agent. */
     record Verify(NodeId node, FencingToken fencingToken) implements NodeCommand {}
 }

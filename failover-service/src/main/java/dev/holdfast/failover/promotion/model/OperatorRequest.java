@@ -1,6 +1,7 @@
 package dev.holdfast.failover.promotion.model;
 
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.PrimaryRecord;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,7 +17,8 @@ public sealed interface OperatorRequest {
         return switch (this) {
             case Failover failover -> failover.target();
             case Switchover switchover -> switchover.target();
-            case Cancel _, AcknowledgeFlapping _, Reinitialize _, Restart _, Degrade _ -> Optional.empty();
+            case Cancel _, AcknowledgeFlapping _, Reinitialize _, Restart _, Degrade _, Adopt _, Cutover _ ->
+                Optional.empty();
         };
     }
 
@@ -53,6 +55,13 @@ public sealed interface OperatorRequest {
         }
     }
 
+    /**
+     * Replaces a stale record. The operator has confirmed that no other control plane manages the cluster.
+     *
+     * @param found the record that describes the nodes as they are now; see {@code BootstrapDecision#decideAdoption}
+     */
+    record Adopt(long epoch, String operator, PrimaryRecord found) implements OperatorRequest {}
+
     /** Acknowledges commits without a standby until one has caught up. */
     record Degrade(long epoch, String operator, String reason) implements OperatorRequest {}
 
@@ -68,4 +77,30 @@ public sealed interface OperatorRequest {
      */
     record Restart(long epoch, String operator, NodeId node, String id, Duration timeout, boolean force, String reason)
             implements OperatorRequest {}
+
+    /** A step of a restore that replaces the cluster's data. See ADR 45. */
+    sealed interface Cutover extends OperatorRequest {
+        /** Returns the ID of the restore operation. */
+        String restore();
+    }
+
+    /**
+     * Blocks the record in a new epoch, so that the restore can stop all servers.
+     *
+     * @param target the recovery target, in words
+     * @param reservedTimeline the restored data is on a timeline above this one
+     */
+    record BeginCutover(long epoch, String operator, String restore, String target, int reservedTimeline)
+            implements Cutover {}
+
+    /**
+     * Makes the node that runs the restored data the primary. All other nodes are cloned from it.
+     *
+     * @param target the recovery target, in words
+     */
+    record CompleteCutover(long epoch, String operator, String restore, String target, NodeId node)
+            implements Cutover {}
+
+    /** Returns the old data to service. The caller must know that no node was told to install the restored data. */
+    record CancelCutover(long epoch, String operator, String restore) implements Cutover {}
 }

@@ -106,6 +106,8 @@ public record StoreObservation(Instant now, List<Member> members, Map<NodeId, Ag
                 PARAMETERS,
                 Optional.empty(),
                 true,
+                Optional.empty(),
+                false,
                 Optional.empty());
     }
 

@@ -1,0 +1,48 @@
+package dev.holdfast.failover.pooler;
+
+import dev.holdfast.failover.promotion.model.FailoverSnapshot.PoolerPauseResult;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Pauses the poolers of one cluster in the background, and keeps the result for the decider. Not thread-safe. */
+public final class PoolerPauser {
+
+    private final ReconcilerRuntime runtime;
+    private final Supplier<ClusterState> cache;
+    private @Nullable PauseAttempt attempt;
+
+    public PoolerPauser(ReconcilerRuntime runtime, Supplier<ClusterState> cache) {
+        this.runtime = runtime;
+        this.cache = cache;
+    }
+
+    /**
+     * Starts to pause the poolers, unless that was already done for this switchover.
+     *
+     * @param stored the state that was just read or committed
+     */
+    public void pause(ClusterPrimary stored, ClusterSettings settings, ReconcileContext context) {
+        if (attempt == null || !attempt.serves(stored.record())) {
+            attempt = new PauseAttempt(runtime, cache, stored, settings, context);
+            Thread.ofVirtual().name("pooler-pause-" + stored.cluster()).start(attempt);
+        }
+    }
+
+    /** Returns the result of the latest attempt; empty while it is running. */
+    public Optional<PoolerPauseResult> result() {
+        return Optional.ofNullable(attempt).flatMap(PauseAttempt::result);
+    }
+
+    /** Lets the latest attempt resume the poolers without delay, because the record may have changed. */
+    public void wake() {
+        if (attempt != null) {
+            attempt.wake();
+        }
+    }
+}
