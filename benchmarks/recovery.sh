@@ -224,7 +224,6 @@ measure_holdfast() {
   local status
   status=$(call PUT archive "$location")
   [[ $status == *'"pendingSegments"'* && $status != *'"error":"'* ]] || fail "the agent cannot archive: $status"
-  [[ -d $run/holdfast/backup/db ]] || fail "the agent does not use $pgbackrest, which may be too old for this PostgreSQL"
   archive_with DEFAULT
   sql CHECKPOINT
   timed backup run_job '{"job": "TAKE_BACKUP", "type": "FULL"}'

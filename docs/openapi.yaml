@@ -7641,6 +7641,42 @@ components:
       required:
       - "sha256"
       - "url"
+    AzureContainer:
+      type: "object"
+      properties:
+        account:
+          type: "string"
+          pattern: "[a-z0-9]{3,24}"
+          description: "Name of the storage account."
+        container:
+          type: "string"
+          pattern: "[a-z0-9][a-z0-9-]{1,61}[a-z0-9]"
+          description: "Name of an existing container."
+        endpoint:
+          type: "string"
+          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
+          description: "HTTPS URL of the service, without the account. Defaults to `https://blob.core.windows.net`."
+        path:
+          type: "string"
+          maxLength: 500
+          minLength: 0
+          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Prefix of all blobs. Defaults to `/holdfast`."
+        pathStyle:
+          type: "boolean"
+          description: "Whether the account is part of the path instead of the host name. Defaults to `false`."
+        accountKey:
+          type: "string"
+          description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
+        sasToken:
+          type: "string"
+          description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
+        caCertificate:
+          type: "string"
+          description: "PEM certificates that replace the system's trust store. Defaults to none."
+      required:
+      - "account"
+      - "container"
     Backup:
       type: "object"
       properties:
@@ -7726,10 +7762,16 @@ components:
       properties:
         directory:
           type: "string"
-          description: "Absolute path at which every node sees the same storage. Set either this or `s3`."
+          description: "Absolute path at which every node sees the same storage. Set exactly one of this, `s3`, `azure` and `gcs`."
         s3:
           $ref: "#/components/schemas/S3Bucket"
           description: "S3-compatible bucket. Requires pgBackRest."
+        azure:
+          $ref: "#/components/schemas/AzureContainer"
+          description: "Container in Azure Blob Storage. Requires pgBackRest."
+        gcs:
+          $ref: "#/components/schemas/GcsBucket"
+          description: "Bucket in Google Cloud Storage. Requires pgBackRest."
         encryptionKey:
           type: "string"
           description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
@@ -7775,9 +7817,18 @@ components:
     BackupSettings:
       type: "object"
       properties:
+        engine:
+          type: "string"
+          enum:
+          - "PGBACKREST"
+          - "BUILT_IN"
+          description: "Program that writes the repositories. `BUILT_IN` needs no pgBackRest, but takes only full, uncompressed backups to an unencrypted directory. Defaults to `PGBACKREST`."
         repository:
           $ref: "#/components/schemas/BackupRepository"
           description: "Location of the backups and the archived WAL."
+        secondRepository:
+          $ref: "#/components/schemas/BackupRepository"
+          description: "Another location that receives all WAL, and has backups of its own. Defaults to none."
         schedule:
           $ref: "#/components/schemas/BackupSchedule"
           description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
@@ -7788,6 +7839,9 @@ components:
           type: "integer"
           format: "int32"
           description: "Number of pgBackRest processes. Defaults to one per CPU core, up to 4."
+        pgbackrest:
+          $ref: "#/components/schemas/PgBackRestOptions"
+          description: "Options of pgBackRest, for both repositories. Defaults to the default of each option."
       required:
       - "repository"
     BackupStatus:
@@ -9792,6 +9846,24 @@ components:
           type: "string"
           example: "500ms"
           description: "Cumulative response time of all attempts."
+    GcsBucket:
+      type: "object"
+      properties:
+        bucket:
+          type: "string"
+          pattern: "[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]"
+          description: "Name of an existing bucket."
+        path:
+          type: "string"
+          maxLength: 500
+          minLength: 0
+          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Prefix of all objects. Defaults to `/holdfast`."
+        serviceAccountKey:
+          type: "string"
+          description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
+      required:
+      - "bucket"
     GrpcCheck:
       type: "object"
       properties:
@@ -11378,6 +11450,30 @@ components:
         blocked:
           type: "string"
           description: "Reason that the step is overdue, if it is."
+    PgBackRestOptions:
+      type: "object"
+      properties:
+        stanza:
+          type: "string"
+          description: "Name under which the repositories store the cluster. Defaults to the cluster's ID."
+        archiveAsync:
+          type: "boolean"
+          description: "Whether waiting WAL segments are uploaded in parallel. WAL is never dropped. Defaults to `false`."
+        compressType:
+          type: "string"
+          enum:
+          - "NONE"
+          - "BZ2"
+          - "GZ"
+          - "LZ4"
+          - "ZST"
+          description: "Compression of new backups and WAL. Defaults to `ZST`."
+        compressLevel:
+          type: "integer"
+          format: "int32"
+          maximum: 9
+          minimum: 1
+          description: "Compression level. Defaults to `1`."
     PodSet:
       type: "object"
       properties:
@@ -12954,23 +13050,43 @@ components:
           type: "string"
           maxLength: 500
           minLength: 0
-          pattern: "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
           description: "Prefix of all objects. Defaults to `/holdfast`."
         pathStyle:
           type: "boolean"
           description: "Whether the bucket is part of the path instead of the host name. Defaults to `false`."
         accessKeyId:
           type: "string"
-          description: "Access key ID. Defaults to the credentials of the instance's IAM role."
+          description: "Access key ID. Defaults to `webIdentity`, or else the credentials of the instance's IAM role."
         secretAccessKey:
           type: "string"
           description: "Secret access key. Masked in responses."
+        webIdentity:
+          $ref: "#/components/schemas/S3BucketWebIdentity"
+          description: "IAM role that is assumed with an OpenID Connect token, instead of an access key. Defaults to none."
         caCertificate:
           type: "string"
           description: "PEM certificates that replace the system's trust store. Defaults to none."
       required:
       - "bucket"
       - "endpoint"
+    S3BucketWebIdentity:
+      type: "object"
+      properties:
+        roleArn:
+          type: "string"
+          maxLength: 2048
+          minLength: 0
+          pattern: "arn:[\\x21-\\x7e]+"
+          description: "ARN of the IAM role."
+        tokenFile:
+          type: "string"
+          maxLength: 1000
+          minLength: 0
+          pattern: "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Path of the token on every node. Defaults to `/var/run/secrets/eks.amazonaws.com/serviceaccount/token`."
+      required:
+      - "roleArn"
     SafetyRuleDeclaration:
       type: "object"
       properties:

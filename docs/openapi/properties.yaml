@@ -91,6 +91,16 @@ Artifact:
   url: HTTP or HTTPS download URL.
   sha256: SHA-256 digest in lowercase hexadecimal. A file that does not match is never run.
 
+AzureContainer:
+  account: Name of the storage account.
+  container: Name of an existing container.
+  endpoint: HTTPS URL of the service, without the account. Defaults to `https://blob.core.windows.net`.
+  path: Prefix of all blobs. Defaults to `/holdfast`.
+  pathStyle: Whether the account is part of the path instead of the host name. Defaults to `false`.
+  accountKey: Access key of the account. Masked in responses. Set either this or `sasToken`.
+  sasToken: Shared access signature that allows reading, writing, listing and deleting. Masked in responses.
+  caCertificate: PEM certificates that replace the system's trust store. Defaults to none.
+
 Backup:
   label: Name in the repository.
   type: Backup type.
@@ -116,14 +126,16 @@ BackupDefect:
   detail: Description of the defect.
 
 BackupRepository:
-  directory: Absolute path at which every node sees the same storage. Set either this or `s3`.
+  directory: Absolute path at which every node sees the same storage. Set exactly one of this, `s3`, `azure` and `gcs`.
   s3: S3-compatible bucket. Requires pgBackRest.
+  azure: Container in Azure Blob Storage. Requires pgBackRest.
+  gcs: Bucket in Google Cloud Storage. Requires pgBackRest.
   encryptionKey: >-
     Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no
     restore is possible without it. Requires pgBackRest. Defaults to no encryption.
 
 BackupRequest:
-  type: Backup type. Without pgBackRest, every backup is full. Defaults to `FULL`.
+  type: Backup type. With the built-in engine, every backup is full. Defaults to `FULL`.
 
 BackupRetention:
   fullBackups: >-
@@ -138,7 +150,12 @@ BackupSchedule:
   timeZone: IANA time zone of the expressions. Defaults to `UTC`.
 
 BackupSettings:
+  engine: >-
+    Program that writes the repositories. `BUILT_IN` needs no pgBackRest, but takes only full, uncompressed backups to
+    an unencrypted directory. Defaults to `PGBACKREST`.
   repository: Location of the backups and the archived WAL.
+  secondRepository: Another location that receives all WAL, and has backups of its own. Defaults to none.
+  pgbackrest: Options of pgBackRest, for both repositories. Defaults to the default of each option.
   schedule: Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC.
   retention: How many backups are kept.
   parallelism: Number of pgBackRest processes. Defaults to one per CPU core, up to 4.
@@ -711,6 +728,13 @@ GatewayTrafficViewForwarded:
   errors: Cumulative number of attempts with a 5xx status or no response.
   totalLatency: Cumulative response time of all attempts.
 
+GcsBucket:
+  bucket: Name of an existing bucket.
+  path: Prefix of all objects. Defaults to `/holdfast`.
+  serviceAccountKey: >-
+    Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance
+    or pod.
+
 GrpcCheck:
   service: Service name to check. Defaults to empty, which checks the whole server.
   tls: Whether to connect with TLS. Defaults to `false`.
@@ -1068,6 +1092,12 @@ PendingSpareWorkTakeover:
   step: Current step.
   since: Start time of the step.
   blocked: Reason that the step is overdue, if it is.
+
+PgBackRestOptions:
+  stanza: Name under which the repositories store the cluster. Defaults to the cluster's ID.
+  archiveAsync: Whether waiting WAL segments are uploaded in parallel. WAL is never dropped. Defaults to `false`.
+  compressType: Compression of new backups and WAL. Defaults to `ZST`.
+  compressLevel: Compression level. Defaults to `1`.
 
 PodSet:
   application: Application ID.
@@ -1468,9 +1498,14 @@ S3Bucket:
   region: Region of the bucket. Defaults to `us-east-1`.
   path: Prefix of all objects. Defaults to `/holdfast`.
   pathStyle: Whether the bucket is part of the path instead of the host name. Defaults to `false`.
-  accessKeyId: Access key ID. Defaults to the credentials of the instance's IAM role.
+  accessKeyId: Access key ID. Defaults to `webIdentity`, or else the credentials of the instance's IAM role.
   secretAccessKey: Secret access key. Masked in responses.
+  webIdentity: IAM role that is assumed with an OpenID Connect token, instead of an access key. Defaults to none.
   caCertificate: PEM certificates that replace the system's trust store. Defaults to none.
+
+S3BucketWebIdentity:
+  roleArn: ARN of the IAM role.
+  tokenFile: Path of the token on every node. Defaults to `/var/run/secrets/eks.amazonaws.com/serviceaccount/token`.
 
 SafetyRuleDeclaration:
   id: Rule ID. Optional; must match the path.

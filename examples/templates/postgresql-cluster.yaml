@@ -7,7 +7,7 @@ postgresql:
   parameters:
     max_connections: "200"
   backup:
-    # All nodes must mount this directory. See docs/guides/backups.md for S3.
+    # All nodes need pgBackRest, and must mount this directory. See docs/guides/backups.md for object stores.
     repository: {directory: /var/lib/holdfast-backups}
     retention: {fullBackups: 4}
 nodes:

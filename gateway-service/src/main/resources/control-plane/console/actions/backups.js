@@ -20,7 +20,7 @@ export function backupActions(status) {
         name: "type",
         label: "Type",
         options: types,
-        help: "Without pgBackRest, every backup is full.",
+        help: "With the built-in engine, every backup is full.",
         affectsDryRun: true,
       },
     ],

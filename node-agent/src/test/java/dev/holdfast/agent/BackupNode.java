@@ -11,6 +11,7 @@ import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupEngine;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
@@ -24,6 +25,8 @@ import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.ProxyFactory;
 
 /** Drives the backup API of an {@link AgentUnderTest} as failover-service does. */
 final class BackupNode implements AutoCloseable {
@@ -32,9 +35,12 @@ final class BackupNode implements AutoCloseable {
 
     final AgentUnderTest agent;
 
-    /** An empty {@code pgbackrest} selects base backups. */
+    private final BackupEngine engine;
+
+    /** An empty {@code pgbackrest} makes {@link #api} declare the built-in engine in every location. */
     BackupNode(String node, Path directory, Path binDir, String pgbackrest) throws IOException {
         agent = new AgentUnderTest(node, directory, binDir).with("holdfast.agent.backup.pgbackrest", pgbackrest);
+        engine = pgbackrest.isEmpty() ? BackupEngine.BUILT_IN : BackupEngine.PGBACKREST;
     }
 
     static BackupLocation location(Map<String, Object> repository) {
@@ -55,7 +61,22 @@ final class BackupNode implements AutoCloseable {
     }
 
     BackupAgentApi api() {
-        return agent.client(BackupAgentApi.class);
+        BackupAgentApi client = agent.client(BackupAgentApi.class);
+        ProxyFactory proxy = new ProxyFactory(BackupAgentApi.class, (MethodInterceptor) call -> {
+            var arguments = call.getArguments();
+            for (int i = 0; i < arguments.length; i++) {
+                if (arguments[i] instanceof BackupLocation location) {
+                    arguments[i] = withEngine(location);
+                }
+            }
+            return call.proceed();
+        });
+        proxy.setTarget(client);
+        return (BackupAgentApi) proxy.getProxy();
+    }
+
+    private BackupLocation withEngine(BackupLocation location) {
+        return new BackupLocation(location.cluster(), location.settings().withEngine(engine), location.selected());
     }
 
     void configure(BackupLocation location) {
@@ -65,7 +86,7 @@ final class BackupNode implements AutoCloseable {
     }
 
     JobRequest request(BackupLocation location, JobAction action) {
-        return new JobRequest(agent.node, location, action, TIMEOUT);
+        return new JobRequest(agent.node, withEngine(location), action, TIMEOUT);
     }
 
     JobStatus run(UUID id, BackupLocation location, JobAction action) {

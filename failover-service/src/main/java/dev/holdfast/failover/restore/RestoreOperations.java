@@ -105,9 +105,8 @@ public final class RestoreOperations {
     static BackupLocation sourceLocation(StateView view, ClusterSnapshot cluster, ClusterId source) {
         return view.cluster(source)
                 .flatMap(BackupOperations::location)
-                .orElseGet(() -> new BackupLocation(
-                        source,
-                        BackupOperations.requireLocation(cluster.cluster()).settings()));
+                .orElseGet(() ->
+                        BackupOperations.requireLocation(cluster.cluster()).ofCluster(source));
     }
 
     /** A standby is preferred, because recovery then takes no disk bandwidth or space from the primary. */

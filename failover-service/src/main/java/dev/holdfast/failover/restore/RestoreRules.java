@@ -199,7 +199,7 @@ final class RestoreRules implements OperationRules<StepCall> {
         Optional<BackupLocation> own = BackupOperations.location(declared);
         Optional<BackupLocation> location = source.map(ClusterSnapshot::cluster)
                 .flatMap(BackupOperations::location)
-                .or(() -> own.map(found -> new BackupLocation(parameters.source(), found.settings())));
+                .or(() -> own.map(found -> found.ofCluster(parameters.source())));
         if (location.isEmpty()) {
             return PolledStep.failed("postgresql.backup was removed during the restore.");
         }

@@ -31,7 +31,7 @@ record RestoreView(OperationView operation, Optional<RestorePlan> plan, Optional
 
         static RestorePlan of(BackupLocation location, RecoveryPlan plan) {
             return new RestorePlan(
-                    location.settings().repository().location(),
+                    location.repository().location(),
                     plan.backup(),
                     plan.timeline().id(),
                     plan.segmentName(plan.firstSegment()),

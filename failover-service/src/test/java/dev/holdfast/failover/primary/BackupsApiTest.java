@@ -16,9 +16,7 @@ import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.backup.BackupState;
 import dev.holdfast.model.backup.Backup;
-import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupSchedule;
-import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.platform.store.operation.Operation;
@@ -267,7 +265,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
                 Optional.empty(),
                 Optional.of("0 * * * *"),
                 "Europe/Berlin");
-        startWithBackups(new BackupSettings(BACKUPS.repository(), hourly, BackupRetention.DEFAULT, Optional.empty()));
+        startWithBackups(BACKUPS.withSchedule(hourly));
         repository().add(BackupType.FULL, Optional.empty());
         scheduler.runOnce();
         failOver();

@@ -4,9 +4,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import dev.holdfast.model.backup.BackupRepository;
-import dev.holdfast.model.backup.BackupRetention;
-import dev.holdfast.model.backup.BackupSchedule;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
@@ -32,11 +30,8 @@ import org.springframework.test.web.servlet.ResultActions;
 /** Base class for tests of backups and restores. Their controllers run only when the test steps them. */
 abstract class RecoveryApiTestBase extends FailoverApiTestBase {
 
-    static final BackupSettings BACKUPS = new BackupSettings(
-            new BackupRepository(Optional.of("/backups"), Optional.empty(), Optional.of("SECRET-0123456789")),
-            BackupSchedule.DEFAULT,
-            BackupRetention.DEFAULT,
-            Optional.empty());
+    static final BackupSettings BACKUPS = HoldfastJson.jsonMapper().readValue("""
+            {"repository": {"directory": "/backups", "encryptionKey": "SECRET-0123456789"}}""", BackupSettings.class);
 
     @Autowired
     @Qualifier("operationController")

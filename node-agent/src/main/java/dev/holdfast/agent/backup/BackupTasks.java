@@ -154,7 +154,7 @@ final class BackupTasks implements JobRunner {
                         backup.repositoryBytes() >> 20,
                         backup.type() == request.type()
                                 ? ""
-                                : " Other types need pgBackRest and a full backup since the last restore.");
+                                : " Other types need the engine PGBACKREST and a full backup since the last restore.");
     }
 
     /** Earlier backups may hold files of the data that a restore has replaced, so the next backup is a full one. */

@@ -52,8 +52,14 @@ final class WalArchive {
     synchronized void configure(BackupLocation location) throws IOException, PostgresException, InterruptedException {
         String database = local.dataDirectory().readControlFile().systemIdentifier();
         String fingerprint = HoldfastJson.jsonMapper()
-                .writeValueAsString(
-                        List.of(location.cluster(), location.settings().repository(), database, directory.toString()));
+                .writeValueAsString(List.of(
+                        location.cluster(),
+                        location.repository(),
+                        location.settings().engine(),
+                        location.settings().pgbackrest(),
+                        location.settings().parallelism(),
+                        database,
+                        directory.toString()));
         String header = "# Written by the Holdfast node-agent for settings " + Digest.of(fingerprint, 8) + "\n";
         Path script = directory.resolve("archive");
         if (Files.exists(script) && Files.readString(script).startsWith(header)) {
@@ -84,6 +90,7 @@ final class WalArchive {
             for (String name : List.of("archive", "restore", "archive.error")) {
                 DurableFile.delete(directory.resolve(name));
             }
+            repositories.deleteCredentials();
         }
         return status;
     }

@@ -119,6 +119,8 @@ public final class DatabaseCluster {
         // Each timeout pads a 16 MB segment on all three nodes. A restore archives the current segment itself.
         postgresql.putObject("parameters").put("archive_timeout", "15min");
         ObjectNode backup = postgresql.putObject("backup");
+        // The quickstart needs only a JDK.
+        backup.put("engine", "BUILT_IN");
         backup.putObject("repository").put("directory", backups.toString());
         // The ledger writes all the time, so retention must also run on a machine that is off at night.
         backup.putObject("schedule").put("full", "0 */4 * * *");
@@ -148,6 +150,7 @@ public final class DatabaseCluster {
         if (declaration.at("/postgresql/backup/repository") instanceof ObjectNode repository
                 && repository.path("directory").asString("").endsWith("/" + BACKUP_DIRECTORY)) {
             repository.put("directory", backups.toString());
+            declaration.withObject("/postgresql/backup").put("engine", "BUILT_IN");
         }
         for (JsonNode node : declaration.path("nodes")) {
             int number = DatabaseNodes.names().indexOf(node.path("id").asString()) + 1;

@@ -53,8 +53,6 @@ public final class DatabaseNodes {
         settings.put("holdfast.agent.postgres.replication-networks", List.of("127.0.0.1/32"));
         settings.put("holdfast.agent.postgres.parameters.unix_socket_directories", "");
         settings.put("holdfast.agent.postgres.parameters.wal_keep_size", "128MB");
-        // Backups then work the same whether or not pgBackRest is installed.
-        settings.put("holdfast.agent.backup.pgbackrest", "");
         settings.put("holdfast.agent.postgres.username", USER);
         return settings;
     }

@@ -1,15 +1,24 @@
 package dev.holdfast.region.declaration;
 
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.BackupEngine;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.GcsBucket;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.operation.CronSchedules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Validates the backup settings of a PostgreSQL cluster, and resolves their masked secrets. */
 public final class BackupValidator {
@@ -26,9 +35,27 @@ public final class BackupValidator {
                     "postgresql.parameters." + name,
                     "is set by Holdfast in a cluster with postgresql.backup; remove it");
         }
-        if (backup.repository() != null) {
-            checkRepository(backup.repository(), violations);
-        }
+        backup.repositories().forEach((name, repository) -> {
+            checkRepository(FIELD + name.field(), repository, violations);
+            violations.addIf(
+                    backup.engine() == BackupEngine.BUILT_IN
+                            && (repository.directory().isEmpty()
+                                    || repository.encryptionKey().isPresent()),
+                    FIELD + name.field(),
+                    "must be a directory without encryptionKey, because engine is BUILT_IN");
+        });
+        violations.addIf(
+                backup.repositories().values().stream()
+                                .map(BackupRepository::location)
+                                .distinct()
+                                .count()
+                        < backup.repositories().size(),
+                FIELD + "secondRepository",
+                "must have another location than repository");
+        violations.addIf(
+                backup.engine() == BackupEngine.BUILT_IN && backup.pgbackrest().isPresent(),
+                FIELD + "pgbackrest",
+                "must not be set, because engine is BUILT_IN");
         BackupSchedule schedule = backup.schedule();
         parse("full", schedule.full(), CronSchedules::parse, violations);
         parse("differential", schedule.differential(), CronSchedules::parse, violations);
@@ -37,26 +64,90 @@ public final class BackupValidator {
         parse("timeZone", Optional.of(schedule.timeZone()), CronSchedules::parseZone, violations);
     }
 
-    private static void checkRepository(BackupRepository repository, Violations violations) {
+    /**
+     * Adds a violation if another cluster archives to the same stanza of a repository. The repository cannot detect this
+     * for a restored copy, which has the same system identifier as its source.
+     */
+    public static void checkUnshared(BackupLocation declared, List<Cluster> clusters, Violations violations) {
+        List<BackupLocation> others = clusters.stream()
+                .filter(cluster -> !cluster.id().equals(declared.cluster()))
+                .flatMap(cluster -> cluster.settings().backup().stream()
+                        .flatMap(settings -> new BackupLocation(cluster.id(), settings).all().stream()))
+                .toList();
+        declared.all().stream()
+                .flatMap(own -> others.stream().filter(own::isSameAs))
+                .findFirst()
+                .ifPresent(other -> violations.add(
+                        FIELD + "pgbackrest.stanza",
+                        "must differ from the stanza of cluster %s in %s (got %s); set another stanza or location"
+                                .formatted(other.cluster(), other.repository().location(), other.stanza())));
+    }
+
+    private static void checkRepository(String field, BackupRepository repository, Violations violations) {
         violations.addIf(
-                repository.directory().isPresent() == repository.s3().isPresent(),
-                FIELD + "repository",
-                "must set exactly one of directory and s3");
+                Stream.of(repository.directory(), repository.s3(), repository.azure(), repository.gcs())
+                                .filter(Optional::isPresent)
+                                .count()
+                        != 1,
+                field,
+                "must set exactly one of directory, s3, azure and gcs");
         violations.addIf(
-                repository
-                        .encryptionKey()
-                        .filter(key -> key.length() < MIN_KEY_LENGTH && !key.equals(RestartHook.MASKED))
+                unmasked(repository.encryptionKey())
+                        .filter(key -> key.length() < MIN_KEY_LENGTH)
                         .isPresent(),
-                FIELD + "repository.encryptionKey",
+                field + ".encryptionKey",
                 "must be at least " + MIN_KEY_LENGTH + " characters long; generate one with openssl rand -base64 48");
+        repository.s3().ifPresent(bucket -> {
+            violations.addIf(
+                    bucket.accessKeyId().isPresent() != bucket.secretAccessKey().isPresent(),
+                    field + ".s3",
+                    "must set both accessKeyId and secretAccessKey, or neither to use a role");
+            violations.addIf(
+                    bucket.accessKeyId().isPresent() && bucket.webIdentity().isPresent(),
+                    field + ".s3.webIdentity",
+                    "must not be set together with accessKeyId");
+        });
+        repository.azure().ifPresent(container -> {
+            violations.addIf(
+                    container.accountKey().isPresent() == container.sasToken().isPresent(),
+                    field + ".azure",
+                    "must set exactly one of accountKey and sasToken");
+            violations.addIf(
+                    unmasked(container.accountKey())
+                            .filter(key -> key.length() % 4 != 0 || !key.matches("[A-Za-z0-9+/]+={0,2}"))
+                            .isPresent(),
+                    field + ".azure.accountKey",
+                    "must be in Base64, as Azure shows it");
+            // pgBackRest would quote a malformed token in its error.
+            violations.addIf(
+                    unmasked(container.sasToken())
+                            .filter(token -> !Stream.of(token.split("&", -1))
+                                    .allMatch(parameter -> parameter.matches("[^=]+=[^=]*")))
+                            .isPresent(),
+                    field + ".azure.sasToken",
+                    "must be a URL-encoded query string, such as \"sv=VERSION&sig=SIGNATURE\"");
+        });
         violations.addIf(
-                repository
-                        .s3()
-                        .filter(bucket -> bucket.accessKeyId().isPresent()
-                                != bucket.secretAccessKey().isPresent())
+                unmasked(repository.gcs().flatMap(GcsBucket::serviceAccountKey))
+                        .filter(key -> !isServiceAccountKey(key))
                         .isPresent(),
-                FIELD + "repository.s3",
-                "must set both accessKeyId and secretAccessKey, or neither to use the instance's role");
+                field + ".gcs.serviceAccountKey",
+                "must be the content of a JSON key file, with client_email, private_key and token_uri");
+    }
+
+    private static Optional<String> unmasked(Optional<String> secret) {
+        return secret.filter(value -> !value.equals(RestartHook.MASKED));
+    }
+
+    private static boolean isServiceAccountKey(String text) {
+        try {
+            JsonNode key = HoldfastJson.jsonMapper().readTree(text);
+            return Stream.of("client_email", "private_key", "token_uri")
+                    .allMatch(name -> key.path(name).isString());
+        } catch (JacksonException _) {
+            // The parser's message would quote the secret.
+            return false;
+        }
     }
 
     private static void parse(String field, Optional<String> text, Consumer<String> parser, Violations violations) {
@@ -73,41 +164,49 @@ public final class BackupValidator {
      */
     public static BackupSettings resolveSecrets(
             BackupSettings declared, Optional<BackupSettings> stored, Violations violations) {
-        BackupRepository repository = declared.repository();
-        if (repository == null) {
+        if (declared.repository() == null) {
             return declared;
         }
-        Optional<BackupRepository> before = stored.map(BackupSettings::repository);
-        Optional<String> key = resolve(
-                "encryptionKey",
-                repository.encryptionKey(),
-                before.flatMap(BackupRepository::encryptionKey),
-                violations);
-        Optional<S3Bucket> s3 = repository
-                .s3()
-                .map(bucket -> bucket.withSecretAccessKey(resolve(
-                        "s3.secretAccessKey",
-                        bucket.secretAccessKey(),
-                        before.flatMap(BackupRepository::s3)
-                                .filter(previous -> previous.endpoint().equals(bucket.endpoint()))
-                                .flatMap(S3Bucket::secretAccessKey),
-                        violations)));
-        violations.addIf(
-                before.filter(previous -> previous.location().equals(repository.location()))
-                        .filter(previous -> !previous.encryptionKey().equals(key))
-                        .isPresent(),
-                FIELD + "repository.encryptionKey",
-                "cannot be changed, because the existing backups need it. Declare another location for the new key;"
-                        + " to correct a wrong key, remove postgresql.backup and declare it again");
-        return declared.withRepository(new BackupRepository(repository.directory(), s3, key));
+        Map<RepositoryName, BackupRepository> before =
+                stored.map(BackupSettings::repositories).orElse(Map.of());
+        return declared.mapRepositories((name, repository) -> resolve(name, repository, before, violations));
     }
 
-    private static Optional<String> resolve(
-            String field, Optional<String> declared, Optional<String> stored, Violations violations) {
-        if (!HookSecretResolver.isMasked(declared)) {
-            return declared;
-        }
-        violations.addIf(stored.isEmpty(), FIELD + "repository." + field, HookSecretResolver.NO_STORED_SECRET);
-        return stored.or(() -> declared);
+    /** A repository keeps its secrets when it moves from {@code secondRepository} to {@code repository}, or back. */
+    private static BackupRepository resolve(
+            RepositoryName name,
+            BackupRepository declared,
+            Map<RepositoryName, BackupRepository> stored,
+            Violations violations) {
+        Optional<BackupRepository> sameLocation = stored.values().stream()
+                .filter(previous -> previous.location().equals(declared.location()))
+                .findFirst();
+        Optional<BackupRepository> before = sameLocation.or(() -> Optional.ofNullable(stored.get(name)));
+        BackupRepository resolved = declared.mapSecrets((field, value) -> {
+            if (!value.equals(RestartHook.MASKED)) {
+                return value;
+            }
+            // Stored credentials are never sent to another server.
+            Optional<String> secret = before.filter(previous ->
+                            field.equals("encryptionKey") || server(previous).equals(server(declared)))
+                    .map(previous -> previous.secrets().get(field));
+            violations.addIf(secret.isEmpty(), FIELD + name.field() + "." + field, HookSecretResolver.NO_STORED_SECRET);
+            return secret.orElse(value);
+        });
+        violations.addIf(
+                sameLocation
+                        .filter(previous -> !previous.encryptionKey().equals(resolved.encryptionKey()))
+                        .isPresent(),
+                FIELD + name.field() + ".encryptionKey",
+                "cannot be changed, because the existing backups need it. Declare another location for the new key;"
+                        + " to correct a wrong key, remove postgresql.backup and declare it again");
+        return resolved;
+    }
+
+    private static Optional<String> server(BackupRepository repository) {
+        return repository
+                .s3()
+                .map(S3Bucket::endpoint)
+                .or(() -> repository.azure().map(container -> container.endpoint() + " " + container.account()));
     }
 }

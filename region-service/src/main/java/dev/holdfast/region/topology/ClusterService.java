@@ -3,6 +3,7 @@ package dev.holdfast.region.topology;
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
 import dev.holdfast.api.NodeView;
+import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.replication.PrimaryView;
@@ -92,6 +93,10 @@ final class ClusterService {
                 id, declared, existingResources(change, declared).withDynamicNodes(dynamicNodes), violations);
         before.map(snapshot -> snapshot.withNodes(declaredNodes(snapshot.nodes(), dynamicNodes)))
                 .ifPresent(snapshot -> PrimaryValidator.check(snapshot, declared, violations));
+        declared.postgresql()
+                .flatMap(PostgresSettings::backup)
+                .ifPresent(backup ->
+                        BackupValidator.checkUnshared(new BackupLocation(id, backup), change.clusters(), violations));
         violations.throwIfAny();
         rejectDynamicNodes(dynamicNodes, declared, violations);
         violations.throwIfAny();

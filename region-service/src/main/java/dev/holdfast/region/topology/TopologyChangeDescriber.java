@@ -1,7 +1,7 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.model.backup.S3Bucket;
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.WebhookSettings;
@@ -129,12 +129,12 @@ final class TopologyChangeDescriber {
                 .forEach(hook -> hook.authorization()
                         .ifPresent(secret -> secrets.put("failover.hooks[" + hook.name() + "].authorization", secret)));
         settings.backup()
-                .flatMap(backup -> backup.repository().encryptionKey())
-                .ifPresent(secret -> secrets.put("postgresql.backup.repository.encryptionKey", secret));
-        settings.backup()
-                .flatMap(backup -> backup.repository().s3())
-                .flatMap(S3Bucket::secretAccessKey)
-                .ifPresent(secret -> secrets.put("postgresql.backup.repository.s3.secretAccessKey", secret));
+                .map(BackupSettings::repositories)
+                .orElse(Map.of())
+                .forEach((name, repository) -> repository
+                        .secrets()
+                        .forEach((field, secret) ->
+                                secrets.put("postgresql.backup." + name.field() + "." + field, secret)));
         settings.poolers()
                 .forEach(pooler -> pooler.password()
                         .ifPresent(secret ->

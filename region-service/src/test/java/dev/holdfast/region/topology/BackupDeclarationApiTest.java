@@ -20,6 +20,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the declaration of {@code postgresql.backup}. Every secret in this test contains {@code SECRET}. */
 class BackupDeclarationApiTest extends ApiTest {
@@ -60,7 +61,7 @@ class BackupDeclarationApiTest extends ApiTest {
         assertThat(expectSuccess(put(PATH, declaration("{\"repository\": {\"directory\": \"/mnt/backups\"}}"))))
                 .bodyJson()
                 .isLenientlyEqualTo("""
-                        {"declaration": {"postgresql": {"bootstrap": "INITDB", "backup": {
+                        {"declaration": {"postgresql": {"bootstrap": "INITDB", "backup": {"engine": "PGBACKREST",
                           "schedule": {"full": "0 1 * * 0", "differential": "0 1 * * 1-6", "timeZone": "UTC"},
                           "retention": {"fullBackups": 2}}}}}""");
     }
@@ -133,6 +134,52 @@ class BackupDeclarationApiTest extends ApiTest {
     }
 
     @Test
+    void keepsMaskedSecretsOfRepositoriesThatChangePlaces() {
+        String azure = """
+                {"azure": {"account": "abc", "container": "backups", "sasToken": "sig=SECRET"}}""";
+        String gcs = """
+                {"encryptionKey": "SECRET-encryption-key", "gcs": {"bucket": "backups", "serviceAccountKey":
+                 "{\\"client_email\\": \\"a\\", \\"private_key\\": \\"SECRET\\", \\"token_uri\\": \\"b\\"}"}}""";
+        String both = "{\"repository\": %s, \"secondRepository\": %s}";
+        expectSuccess(put(PATH, declaration(both.formatted(azure, gcs))));
+        BackupSettings before = stored().orElseThrow();
+        JsonNode masked = HoldfastJson.jsonMapper().readTree(body(get(PATH))).at("/declaration/postgresql/backup");
+
+        expectSuccess(put(PATH, declaration(both.formatted(masked.get("secondRepository"), masked.get("repository")))));
+
+        assertThat(masked + body(get("/api/v1/journal"))).doesNotContain("SECRET");
+        assertThat(stored().orElseThrow().secondRepository()).contains(before.repository());
+        assertThat(before.secondRepository()).contains(stored().orElseThrow().repository());
+    }
+
+    @Test
+    void listsAllowedPgBackRestOptions() {
+        expectSuccess(put(PATH, declaration(S3)));
+
+        MvcTestResult rejected = patchBackup("{\"pgbackrest\": {\"archive-push-queue-max\": \"1GB\"}}")
+                .exchange();
+
+        assertThat(rejected).hasStatus4xxClientError();
+        assertThat(body(rejected)).contains("allowed fields: archiveAsync, compressLevel, compressType, stanza");
+    }
+
+    @Test
+    void rejectsStanzaOfAnotherCluster() {
+        expectSuccess(put(PATH, declaration(S3)));
+        String backup = S3.replace("{\"repository", "{\"pgbackrest\": {\"stanza\": \"STANZA\"}, \"repository");
+        String copy = "{\"postgresql\": {\"backup\": " + backup + "}}";
+
+        MvcTestResult rejected =
+                put("/api/v1/clusters/copy", copy.replace("STANZA", "orders")).exchange();
+
+        assertThat(rejected).hasStatus(422);
+        assertThat(body(rejected)).contains(FIELD + "pgbackrest.stanza", "stanza of cluster orders");
+        assertThat(body(put("/api/v1/clusters/copy", copy.replace("STANZA", "main"))
+                        .exchange()))
+                .doesNotContain(FIELD);
+    }
+
+    @Test
     void rejectsMaskWithoutStoredSecret() {
         expectProblem(
                 put(PATH, declaration(S3.replace(KEY, RestartHook.MASKED))),
@@ -155,8 +202,8 @@ class BackupDeclarationApiTest extends ApiTest {
             delimiter = '|',
             value = {
                 "{\"repository\": null} | repository | null",
-                "{\"repository\": {\"s3\": null}} | repository | exactly one of directory and s3",
-                "{\"repository\": {\"directory\": \"/b\"}} | repository | exactly one of directory and s3",
+                "{\"repository\": {\"s3\": null}} | repository | exactly one of directory, s3",
+                "{\"repository\": {\"directory\": \"/b\"}} | repository | exactly one of directory, s3",
                 "{\"repository\": {\"s3\": null, \"directory\": \"/b/../c\"}} | repository.directory | absolute path",
                 "{\"repository\": {\"encryptionKey\": \"SECRET\"}} | repository.encryptionKey | at least 16",
                 "{\"repository\": {\"encryptionKey\": \"SECRET with some spaces\"}} | repository.encryptionKey | without spaces",
@@ -165,6 +212,15 @@ class BackupDeclarationApiTest extends ApiTest {
                 "{\"repository\": {\"s3\": {\"endpoint\": \"http://s3\"}}} | repository.s3.endpoint | https URL",
                 "{\"repository\": {\"s3\": {\"endpoint\": null}}} | repository.s3.endpoint | null",
                 "{\"repository\": {\"s3\": {\"bucket\": null}}} | repository.s3.bucket | null",
+                "{\"engine\": \"BUILT_IN\"} | repository | directory without encryptionKey",
+                "{\"pgbackrest\": {\"stanza\": \"../main\"}} | pgbackrest.stanza | letters",
+                "{\"repository\": {\"s3\": {\"webIdentity\": {\"roleArn\": \"arn:aws:iam::1:role/r\"}}}} | repository.s3.webIdentity | accessKeyId",
+                "{\"secondRepository\": {}} | secondRepository | exactly one of directory, s3",
+                "{\"secondRepository\": {\"s3\": {\"endpoint\": \"https://s3.example.com\", \"bucket\": \"backups\"}}} | secondRepository | another location",
+                "{\"secondRepository\": {\"azure\": {\"account\": \"abc\", \"container\": \"abc\"}}} | secondRepository.azure | accountKey and sasToken",
+                "{\"secondRepository\": {\"azure\": {\"account\": \"abc\", \"container\": \"abc\", \"accountKey\": \"SECRET!\"}}} | secondRepository.azure.accountKey | Base64",
+                "{\"secondRepository\": {\"azure\": {\"account\": \"abc\", \"container\": \"abc\", \"sasToken\": \"SECRET\"}}} | secondRepository.azure.sasToken | query string",
+                "{\"secondRepository\": {\"gcs\": {\"bucket\": \"abc\", \"serviceAccountKey\": \"SECRET\"}}} | secondRepository.gcs.serviceAccountKey | JSON key file",
                 "{\"schedule\": {\"full\": \"weekly\"}} | schedule.full | cron expression",
                 "{\"schedule\": {\"verification\": \"0 0 30 2 *\"}} | schedule.verification | date that exists",
                 "{\"schedule\": {\"timeZone\": \"Mars/Olympus\"}} | schedule.timeZone | time zone",

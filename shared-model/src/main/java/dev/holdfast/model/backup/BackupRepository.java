@@ -1,13 +1,16 @@
 package dev.holdfast.model.backup;
 
-import dev.holdfast.model.hook.RestartHook;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
- * The location of backups and archived WAL: either a directory or an S3 bucket. Clusters can share a repository.
+ * The location of backups and archived WAL: exactly one of a directory and three kinds of object store. Clusters can
+ * share a repository.
  *
  * @param directory an absolute path at which every node sees the same storage
  * @param encryptionKey the passphrase for AES-256 encryption; a secret that cannot be changed or recovered
@@ -15,25 +18,55 @@ import java.util.Optional;
 public record BackupRepository(
         Optional<@Size(max = 1000) @Pattern(regexp = PATH, message = PATH_MESSAGE) String> directory,
         Optional<@Valid S3Bucket> s3,
+        Optional<@Valid AzureContainer> azure,
+        Optional<@Valid GcsBucket> gcs,
         Optional<@Size(max = 1000) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String> encryptionKey) {
 
     static final String PATH = "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+";
     static final String PATH_MESSAGE = "must be an absolute path without a trailing slash, such as \"/mnt/backups\"";
+    static final String PREFIX = "/|" + PATH;
+    static final String DEFAULT_PREFIX = "/holdfast";
+    static final String ENDPOINT = "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?";
     static final String TOKEN = "[\\x21-\\x7e]+";
     static final String TOKEN_MESSAGE = "must be printable ASCII characters without spaces";
 
     /** Returns the path or URL. It contains no secret, and is equal for equal repositories. */
     public String location() {
-        return directory.or(() -> s3.map(S3Bucket::url)).orElse("");
+        return directory
+                .or(() -> s3.map(S3Bucket::url))
+                .or(() -> azure.map(AzureContainer::url))
+                .or(() -> gcs.map(GcsBucket::url))
+                .orElse("");
     }
 
-    /** Returns a copy with secrets masked. */
-    public BackupRepository withMaskedSecrets() {
+    /**
+     * Returns a copy with each secret replaced.
+     *
+     * @param replace takes the path of the field, such as {@code s3.secretAccessKey}, and its value
+     */
+    public BackupRepository mapSecrets(BinaryOperator<String> replace) {
         return new BackupRepository(
                 directory,
-                s3.map(bucket ->
-                        bucket.withSecretAccessKey(bucket.secretAccessKey().map(_ -> RestartHook.MASKED))),
-                encryptionKey.map(_ -> RestartHook.MASKED));
+                s3.map(bucket -> bucket.withSecretAccessKey(
+                        bucket.secretAccessKey().map(key -> replace.apply("s3.secretAccessKey", key)))),
+                azure.map(container -> container.withSecrets(
+                        container.accountKey().map(key -> replace.apply("azure.accountKey", key)),
+                        container.sasToken().map(token -> replace.apply("azure.sasToken", token)))),
+                gcs.map(bucket -> new GcsBucket(
+                        bucket.bucket(),
+                        bucket.path(),
+                        bucket.serviceAccountKey().map(key -> replace.apply("gcs.serviceAccountKey", key)))),
+                encryptionKey.map(key -> replace.apply("encryptionKey", key)));
+    }
+
+    /** Returns the secrets by the path of their field. */
+    public Map<String, String> secrets() {
+        Map<String, String> secrets = new TreeMap<>();
+        mapSecrets((field, secret) -> {
+            secrets.put(field, secret);
+            return secret;
+        });
+        return secrets;
     }
 
     /** Omits the secrets. */

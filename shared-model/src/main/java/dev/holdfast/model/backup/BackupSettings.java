@@ -2,25 +2,37 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.hook.RestartHook;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Backups and WAL archiving of a PostgreSQL cluster.
  *
+ * @param engine default {@code PGBACKREST}
+ * @param secondRepository also receives all WAL, and has backups of its own on the same schedule
  * @param schedule default: a full backup on Sundays and a differential backup on other days, at 01:00 UTC
  * @param retention default: two full backups
  * @param parallelism the number of pgBackRest processes; default: one per CPU core, up to 4
  */
+@RecordBuilder
+@RecordBuilder.Options(inheritComponentAnnotations = false)
 public record BackupSettings(
+        BackupEngine engine,
         @NotNull @Valid BackupRepository repository,
+        Optional<@Valid BackupRepository> secondRepository,
         @Valid BackupSchedule schedule,
         @Valid BackupRetention retention,
-        Optional<@Min(1) @Max(64) Integer> parallelism) {
+        Optional<@Min(1) @Max(64) Integer> parallelism,
+        Optional<@Valid PgBackRestOptions> pgbackrest)
+        implements BackupSettingsBuilder.With {
 
     /**
      * The same on every node: it runs a script next to the data directory, so a copy of the data in another location
@@ -33,11 +45,28 @@ public record BackupSettings(
             Map.of("archive_mode", "on", "archive_command", ARCHIVE_COMMAND, "archive_timeout", "60s");
 
     public BackupSettings {
+        engine = requireNonNullElse(engine, BackupEngine.PGBACKREST);
         schedule = requireNonNullElse(schedule, BackupSchedule.DEFAULT);
         retention = requireNonNullElse(retention, BackupRetention.DEFAULT);
     }
 
-    public BackupSettings withRepository(BackupRepository newRepository) {
-        return new BackupSettings(newRepository, schedule, retention, parallelism);
+    /** Returns the declared repositories, in order. */
+    public Map<RepositoryName, BackupRepository> repositories() {
+        Map<RepositoryName, BackupRepository> repositories = new EnumMap<>(RepositoryName.class);
+        // The first is null in a declaration that has not been validated yet.
+        Optional.ofNullable(repository).ifPresent(first -> repositories.put(RepositoryName.FIRST, first));
+        secondRepository.ifPresent(second -> repositories.put(RepositoryName.SECOND, second));
+        return repositories;
+    }
+
+    /** Returns a copy with each repository replaced. */
+    public BackupSettings mapRepositories(BiFunction<RepositoryName, BackupRepository, BackupRepository> replace) {
+        return withRepository(replace.apply(RepositoryName.FIRST, repository))
+                .withSecondRepository(secondRepository.map(second -> replace.apply(RepositoryName.SECOND, second)));
+    }
+
+    /** Returns a copy with secrets masked. */
+    public BackupSettings withMaskedSecrets() {
+        return mapRepositories((_, declared) -> declared.mapSecrets((_, _) -> RestartHook.MASKED));
     }
 }

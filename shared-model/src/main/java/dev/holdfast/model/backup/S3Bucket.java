@@ -2,6 +2,7 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
@@ -14,14 +15,14 @@ import java.util.Optional;
  * @param region default {@code us-east-1}
  * @param path the prefix of all objects; default {@code /holdfast}
  * @param pathStyle whether the bucket is part of the path instead of the host name; default false
- * @param accessKeyId without it, credentials come from the instance's IAM role
+ * @param accessKeyId without it and {@code webIdentity}, credentials come from the instance's IAM role
  * @param secretAccessKey a secret
  * @param caCertificate PEM certificates that replace the system's trust store
  */
 public record S3Bucket(
         @NotNull
         @Pattern(
-                regexp = "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?",
+                regexp = BackupRepository.ENDPOINT,
                 message = "must be an https URL without a path, such as \"https://s3.eu-west-1.amazonaws.com\"")
         String endpoint,
 
@@ -31,7 +32,7 @@ public record S3Bucket(
         @Size(max = 63) @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE)
         String region,
 
-        @Size(max = 500) @Pattern(regexp = BackupRepository.PATH, message = BackupRepository.PATH_MESSAGE)
+        @Size(max = 500) @Pattern(regexp = BackupRepository.PREFIX, message = BackupRepository.PATH_MESSAGE)
         String path,
 
         Boolean pathStyle,
@@ -46,11 +47,32 @@ public record S3Bucket(
                         @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) String>
                 secretAccessKey,
 
+        Optional<@Valid WebIdentity> webIdentity,
+
         Optional<@Size(min = 1, max = 32_768) String> caCertificate) {
+
+    /**
+     * A role that is assumed through {@code AssumeRoleWithWebIdentity} at sts.amazonaws.com.
+     *
+     * @param tokenFile the path of the OpenID Connect token on every node; default: where Amazon EKS mounts it
+     */
+    public record WebIdentity(
+            @NotNull
+            @Size(max = 2048)
+            @Pattern(regexp = "arn:" + BackupRepository.TOKEN, message = "must be the ARN of an IAM role")
+            String roleArn,
+
+            @Size(max = 1000) @Pattern(regexp = BackupRepository.PATH, message = BackupRepository.PATH_MESSAGE)
+            String tokenFile) {
+
+        public WebIdentity {
+            tokenFile = requireNonNullElse(tokenFile, "/var/run/secrets/eks.amazonaws.com/serviceaccount/token");
+        }
+    }
 
     public S3Bucket {
         region = requireNonNullElse(region, "us-east-1");
-        path = requireNonNullElse(path, "/holdfast");
+        path = requireNonNullElse(path, BackupRepository.DEFAULT_PREFIX);
         pathStyle = requireNonNullElse(pathStyle, false);
     }
 
@@ -58,8 +80,8 @@ public record S3Bucket(
         return endpoint + "/" + bucket + path;
     }
 
-    public S3Bucket withSecretAccessKey(Optional<String> secret) {
-        return new S3Bucket(endpoint, bucket, region, path, pathStyle, accessKeyId, secret, caCertificate);
+    S3Bucket withSecretAccessKey(Optional<String> secret) {
+        return new S3Bucket(endpoint, bucket, region, path, pathStyle, accessKeyId, secret, webIdentity, caCertificate);
     }
 
     /** Omits the credentials. */

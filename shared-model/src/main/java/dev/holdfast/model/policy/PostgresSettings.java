@@ -116,8 +116,7 @@ public record PostgresSettings(
     public PostgresSettings withMaskedSecrets() {
         return with(failover.withMaskedSecrets())
                 .withPoolers(poolers.stream().map(Pooler::withMaskedSecret).toList())
-                .withBackup(backup.map(settings ->
-                        settings.withRepository(settings.repository().withMaskedSecrets())));
+                .withBackup(backup.map(BackupSettings::withMaskedSecrets));
     }
 
     /** Returns the declared parameters together with those that WAL archiving needs. */

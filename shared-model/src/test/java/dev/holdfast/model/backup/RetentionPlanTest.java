@@ -4,6 +4,7 @@ import static dev.holdfast.model.backup.Catalogs.backup;
 import static dev.holdfast.model.backup.Catalogs.minute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.json.HoldfastJson;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,11 +25,11 @@ class RetentionPlanTest {
             int fullBackups, Optional<String> verification, List<Timeline> histories, Backup... backups) {
         return RetentionPlan.of(
                 new BackupCatalog(Optional.of("1"), Catalogs.SIZE, List.of(backups), List.of(), histories),
-                new BackupSettings(
-                        new BackupRepository(Optional.of("/backups"), Optional.empty(), Optional.empty()),
-                        new BackupSchedule(Optional.empty(), Optional.empty(), Optional.empty(), verification, "UTC"),
-                        new BackupRetention(fullBackups),
-                        Optional.empty()));
+                HoldfastJson.jsonMapper()
+                        .readValue("{\"repository\": {\"directory\": \"/backups\"}}", BackupSettings.class)
+                        .withSchedule(new BackupSchedule(
+                                Optional.empty(), Optional.empty(), Optional.empty(), verification, "UTC"))
+                        .withRetention(new BackupRetention(fullBackups)));
     }
 
     @Test

@@ -49,7 +49,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The repository for nodes without pgBackRest: full base backups and gzip-compressed WAL in a directory.
+ * The repository of the built-in engine: full base backups and gzip-compressed WAL in a directory.
  *
  * <pre>
  * basebackup/CLUSTER/database.json

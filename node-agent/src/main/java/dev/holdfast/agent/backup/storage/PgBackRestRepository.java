@@ -1,6 +1,5 @@
 package dev.holdfast.agent.backup.storage;
 
-import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -12,18 +11,14 @@ import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
-import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.PgBackRestOptions;
 import dev.holdfast.model.backup.RetentionPlan;
-import dev.holdfast.model.backup.S3Bucket;
 import dev.holdfast.model.backup.Shell;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.WalRange;
-import dev.holdfast.model.postgres.Digest;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,14 +26,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -51,7 +44,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A pgBackRest repository whose stanza is named after the cluster. All options are passed in the environment, so no
+ * A pgBackRest repository. All options are passed in the environment, so no
  * configuration file of the host applies, and other users cannot read the secrets. See https://pgbackrest.org/command.html.
  */
 final class PgBackRestRepository implements Repository {
@@ -169,7 +162,7 @@ final class PgBackRestRepository implements Repository {
     private String archivePath(JsonNode database) {
         return "archive/%s/%s-%s"
                 .formatted(
-                        location.cluster(),
+                        location.stanza(),
                         database.path("version").asString(),
                         database.path("id").asString());
     }
@@ -225,9 +218,22 @@ final class PgBackRestRepository implements Repository {
 
     @Override
     public String archiveScript() throws IOException {
+        StringBuilder script = new StringBuilder(exports(settings.data()));
+        // With this option in the server's environment, pgBackRest would drop WAL and report success.
+        script.append("unset PGBACKREST_ARCHIVE_PUSH_QUEUE_MAX\nmode=--no-archive-async\n");
+        if (location.settings()
+                .pgbackrest()
+                .filter(PgBackRestOptions::archiveAsync)
+                .isPresent()) {
+            // The asynchronous process uploads exactly the files that are marked as ready in the data directory. The
+            // agent also archives files of a former primary, which are elsewhere, or only some of those.
+            script.append("if [ \"$1\" = \"pg_wal/$2\" ] && [ -e \"pg_wal/archive_status/$2.ready\" ]")
+                    .append(" && [ ! -e standby.signal ]; then\n")
+                    .append("  mode='--archive-async --process-max=" + processes() + "'\nfi\n");
+        }
         // With a relative path, pgBackRest insists on the configured spelling of the working directory.
-        return exports(settings.data()) + "case $1 in /*) ;; *) set -- \"$PWD/$1\" ;; esac\n" + Shell.quote(executable)
-                + " --no-config archive-push \"$1\"\n";
+        return script + "case $1 in /*) ;; *) set -- \"$PWD/$1\" ;; esac\n" + Shell.quote(executable)
+                + " --no-config archive-push $mode \"$1\"\n";
     }
 
     @Override
@@ -278,7 +284,7 @@ final class PgBackRestRepository implements Repository {
                 .map(backup -> backup.path("label").asString())
                 .max(Comparator.naturalOrder())
                 .orElse("");
-        String directory = "backup/" + location.cluster();
+        String directory = "backup/" + location.stanza();
         for (String name : query("repo-ls", directory).lines().toList()) {
             if (LABEL.matcher(name).matches() && name.compareTo(newest) > 0) {
                 run(List.of(), List.of("repo-rm", "--recurse", directory + "/" + name), UNLIMITED, _ -> {});
@@ -361,11 +367,8 @@ final class PgBackRestRepository implements Repository {
 
     private void transfer(List<String> prefix, List<String> arguments, String phase, Progress progress)
             throws IOException, PostgresException, InterruptedException {
-        int processes = location.settings()
-                .parallelism()
-                .orElse(Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_PROCESSES));
         List<String> all = new ArrayList<>(arguments);
-        all.addAll(List.of("--process-max=" + processes, "--log-level-console=detail"));
+        all.addAll(List.of("--process-max=" + processes(), "--log-level-console=detail"));
         progress.report(phase, Optional.of(0));
         AtomicReference<String> corruption = new AtomicReference<>("");
         run(prefix, all, UNLIMITED, line -> {
@@ -381,6 +384,12 @@ final class PgBackRestRepository implements Repository {
         if (!corruption.get().isEmpty()) {
             throw new PostgresException("The database is corrupt, and so is the new backup: " + corruption.get());
         }
+    }
+
+    private int processes() {
+        return location.settings()
+                .parallelism()
+                .orElse(Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_PROCESSES));
     }
 
     private JsonNode queryJson(String... arguments) throws IOException, PostgresException, InterruptedException {
@@ -447,52 +456,6 @@ final class PgBackRestRepository implements Repository {
     }
 
     private Map<String, String> options(Path data) throws IOException {
-        Map<String, String> options = new TreeMap<>();
-        BiConsumer<String, Object> set = (name, value) ->
-                options.put("PGBACKREST_" + name.toUpperCase(Locale.ROOT).replace('-', '_'), value.toString());
-        set.accept("stanza", location.cluster());
-        set.accept("pg1-path", data);
-        set.accept("pg1-port", settings.network().port());
-        set.accept("pg1-user", settings.credentials().username());
-        set.accept("lock-path", settings.backupDirectory().resolve("lock"));
-        set.accept("spool-path", settings.backupDirectory().resolve("spool"));
-        set.accept("log-level-file", "off");
-        set.accept("log-level-stderr", "off");
-        set.accept("log-timestamp", "n");
-        set.accept("compress-type", "zst");
-        set.accept("compress-level", 1);
-        BackupRepository repository = location.settings().repository();
-        repository.directory().ifPresent(path -> set.accept("repo1-path", path));
-        repository.encryptionKey().ifPresent(key -> {
-            set.accept("repo1-cipher-type", "aes-256-cbc");
-            set.accept("repo1-cipher-pass", key);
-        });
-        if (repository.s3().isPresent()) {
-            setS3Options(repository.s3().get(), set);
-        }
-        return options;
-    }
-
-    private void setS3Options(S3Bucket bucket, BiConsumer<String, Object> set) throws IOException {
-        URI endpoint = URI.create(bucket.endpoint());
-        set.accept("repo1-type", "s3");
-        set.accept("repo1-path", bucket.path());
-        set.accept("repo1-s3-endpoint", endpoint.getRawAuthority());
-        set.accept("repo1-s3-bucket", bucket.bucket());
-        set.accept("repo1-s3-region", bucket.region());
-        set.accept("repo1-s3-uri-style", bucket.pathStyle() ? "path" : "host");
-        set.accept("repo1-s3-key-type", bucket.accessKeyId().isPresent() ? "shared" : "auto");
-        bucket.accessKeyId().ifPresent(id -> set.accept("repo1-s3-key", id));
-        bucket.secretAccessKey().ifPresent(secret -> set.accept("repo1-s3-key-secret", secret));
-        if (bucket.caCertificate().isPresent()) {
-            String certificate = bucket.caCertificate().get();
-            Path file = settings.backupDirectory().resolve("ca-" + Digest.of(certificate, 8) + ".pem");
-            synchronized (histories) {
-                if (Files.notExists(file)) {
-                    DurableFile.write(file, certificate);
-                }
-            }
-            set.accept("repo1-storage-ca-file", file);
-        }
+        return PgBackRestEnvironment.of(location, settings, data);
     }
 }

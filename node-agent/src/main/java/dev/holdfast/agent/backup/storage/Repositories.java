@@ -4,24 +4,28 @@ import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.api.backup.BackupLocation;
-import dev.holdfast.model.backup.BackupRepository;
+import dev.holdfast.model.backup.BackupEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Opens repositories. An existing repository keeps its format; a new one uses pgBackRest if that is installed. */
+/** Opens repositories. Only the declared engine is used, whichever programs are installed. */
 public final class Repositories {
 
     private static final Pattern VERSION = Pattern.compile("pgBackRest 2\\.(\\d+)");
 
     /** The first minor release of pgBackRest 2 that has annotations and supports each PostgreSQL major version. */
     private static final Map<Integer, Integer> FIRST_RELEASE = Map.of(14, 41, 15, 41, 16, 46, 17, 53, 18, 55);
+
+    private static final int LATEST_KNOWN_RELEASE = 55;
 
     private final LocalServer local;
     private final PostgresBinaries binaries;
@@ -30,7 +34,7 @@ public final class Repositories {
     private final HistoryCache histories = new HistoryCache();
     private volatile boolean pgbackrestFound;
 
-    /** {@code pgbackrest} is the name or path of the executable; empty to never use it. */
+    /** {@code pgbackrest} is the name or path of the executable. */
     public Repositories(LocalServer local, PostgresBinaries binaries, String pgbackrest, InstantSource clock) {
         this.local = local;
         this.binaries = binaries;
@@ -41,35 +45,52 @@ public final class Repositories {
     /**
      * Opens the repository without reading it.
      *
-     * @throws PostgresException if its directory does not exist, or if it needs pgBackRest and that is missing
+     * @throws PostgresException if its directory does not exist or was written by the other engine, or if pgBackRest is
+     *     declared but missing or too old
      */
     public Repository open(BackupLocation location) throws IOException, PostgresException, InterruptedException {
         if (Files.notExists(local.settings().backupDirectory())) {
             createBackupDirectory();
         }
-        BackupRepository declared = location.settings().repository();
-        Optional<Path> directory = declared.directory().map(Path::of);
+        Optional<Path> directory = location.repository().directory().map(Path::of);
         if (directory.isPresent() && !Files.isDirectory(directory.get())) {
             throw new PostgresException("The repository directory " + directory.get() + " does not exist on node "
                     + local.settings().node() + "; create or mount it");
         }
-        Optional<DirectoryRepository> basic = directory
-                .filter(_ -> declared.encryptionKey().isEmpty())
-                .map(root -> new DirectoryRepository(root, location.cluster(), local, binaries, clock));
-        if (basic.isPresent() && basic.get().exists()) {
-            return basic.get();
+        BackupEngine engine = location.settings().engine();
+        if (directory.isPresent()) {
+            requireEngine(location, directory.get());
         }
-        Optional<String> missing = findPgBackRest();
-        if (missing.isEmpty()) {
-            return new PgBackRestRepository(pgbackrest, location, local.settings(), binaries, histories);
+        if (engine == BackupEngine.BUILT_IN) {
+            Path root = directory.orElseThrow(() -> new PostgresException("The engine BUILT_IN needs a directory"));
+            return new DirectoryRepository(root, location.cluster(), local, binaries, clock);
         }
-        boolean hasStanza = directory
-                .filter(root -> Files.exists(
-                        root.resolve("backup").resolve(location.cluster().value())))
-                .isPresent();
-        return basic.filter(_ -> !hasStanza)
-                .orElseThrow(() -> new PostgresException("S3, encryption and repositories that pgBackRest has written"
-                        + " require pgBackRest, but on node " + local.settings().node() + " " + missing.get()));
+        requirePgBackRest();
+        return new PgBackRestRepository(pgbackrest, location, local.settings(), binaries, histories);
+    }
+
+    /** To the other engine, the directory would look like an empty repository. */
+    private static void requireEngine(BackupLocation location, Path directory) throws PostgresException {
+        List<BackupEngine> writers = new ArrayList<>();
+        if (Files.exists(
+                directory.resolve("basebackup").resolve(location.cluster().value()))) {
+            writers.add(BackupEngine.BUILT_IN);
+        }
+        if (Stream.of("backup", "archive")
+                .anyMatch(name -> Files.exists(directory.resolve(name).resolve(location.stanza())))) {
+            writers.add(BackupEngine.PGBACKREST);
+        }
+        BackupEngine declared = location.settings().engine();
+        if (!writers.isEmpty() && !writers.contains(declared)) {
+            throw new PostgresException("The %s was written by the engine %s, but postgresql.backup.engine is %s;"
+                            .formatted(location, writers.getFirst(), declared)
+                    + " declare that engine, or another location");
+        }
+    }
+
+    /** Deletes the key files and certificates that were written for pgBackRest. They are written again when needed. */
+    public void deleteCredentials() throws IOException {
+        PgBackRestEnvironment.deleteFiles(local.settings());
     }
 
     private synchronized void createBackupDirectory() throws PostgresException {
@@ -78,23 +99,27 @@ public final class Repositories {
         }
     }
 
-    /** Returns why pgBackRest cannot be used, or empty if it can. */
-    private Optional<String> findPgBackRest() throws PostgresException, InterruptedException {
+    private void requirePgBackRest() throws PostgresException, InterruptedException {
         if (pgbackrestFound) {
-            return Optional.empty();
-        }
-        if (pgbackrest.isEmpty()) {
-            return Optional.of("holdfast.agent.backup.pgbackrest is empty");
+            return;
         }
         String output = binaries.runSystemCommand(
                 List.of("sh", "-c", "! command -v \"$0\" >/dev/null || \"$0\" version", pgbackrest),
                 local.timeouts().start());
         Matcher version = VERSION.matcher(output);
-        int required = FIRST_RELEASE.getOrDefault(binaries.majorVersion(), 0);
-        if (!version.find() || Integer.parseInt(version.group(1)) < required) {
-            return Optional.of("pgBackRest 2." + required + " or later is not installed");
+        int major = binaries.majorVersion();
+        int required = FIRST_RELEASE.getOrDefault(major, LATEST_KNOWN_RELEASE);
+        boolean isInstalled = version.find();
+        if (!isInstalled || Integer.parseInt(version.group(1)) < required) {
+            throw new PostgresException(
+                    ("Backups of PostgreSQL %d require pgBackRest 2.%d or later, but node %s has %s. Install it, set"
+                                    + " holdfast.agent.backup.pgbackrest, or declare postgresql.backup.engine: BUILT_IN")
+                            .formatted(
+                                    major,
+                                    required,
+                                    local.settings().node(),
+                                    isInstalled ? version.group() : "no program \"" + pgbackrest + "\""));
         }
         pgbackrestFound = true;
-        return Optional.empty();
     }
 }

@@ -1,0 +1,70 @@
+package dev.holdfast.model.backup;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * A container in Azure Blob Storage. Exactly one of {@code accountKey} and {@code sasToken} is set.
+ *
+ * @param endpoint without the account; default {@code https://blob.core.windows.net}
+ * @param path the prefix of all blobs; default {@code /holdfast}
+ * @param pathStyle whether the account is part of the path instead of the host name; default false
+ * @param accountKey a secret
+ * @param sasToken a shared access signature; a secret
+ * @param caCertificate PEM certificates that replace the system's trust store
+ */
+public record AzureContainer(
+        @NotNull @Pattern(regexp = "[a-z0-9]{3,24}", message = "must be a valid storage account name")
+        String account,
+
+        @NotNull @Pattern(regexp = "[a-z0-9][a-z0-9-]{1,61}[a-z0-9]", message = "must be a valid container name")
+        String container,
+
+        @Pattern(
+                regexp = BackupRepository.ENDPOINT,
+                message = "must be an https URL without a path, such as \"https://blob.core.windows.net\"")
+        String endpoint,
+
+        @Size(max = 500) @Pattern(regexp = BackupRepository.PREFIX, message = BackupRepository.PATH_MESSAGE)
+        String path,
+
+        Boolean pathStyle,
+
+        Optional<
+                        @Size(max = 1000)
+                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) String>
+                accountKey,
+
+        Optional<
+                        @Size(max = 2000)
+                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) String>
+                sasToken,
+
+        Optional<@Size(min = 1, max = 32_768) String> caCertificate) {
+
+    public AzureContainer {
+        endpoint = requireNonNullElse(endpoint, "https://blob.core.windows.net");
+        path = requireNonNullElse(path, BackupRepository.DEFAULT_PREFIX);
+        pathStyle = requireNonNullElse(pathStyle, false);
+    }
+
+    String url() {
+        return (pathStyle ? endpoint + "/" + account : endpoint.replace("://", "://" + account + ".")) + "/" + container
+                + path;
+    }
+
+    AzureContainer withSecrets(Optional<String> newAccountKey, Optional<String> newSasToken) {
+        return new AzureContainer(
+                account, container, endpoint, path, pathStyle, newAccountKey, newSasToken, caCertificate);
+    }
+
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return url();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.holdfast.model.backup;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * A bucket in Google Cloud Storage.
+ *
+ * @param path the prefix of all objects; default {@code /holdfast}
+ * @param serviceAccountKey the content of a JSON key file; a secret. Without it, credentials come from the metadata
+ *     server of the instance or pod
+ */
+public record GcsBucket(
+        @NotNull @Pattern(regexp = "[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]", message = "must be a valid bucket name")
+        String bucket,
+
+        @Size(max = 500) @Pattern(regexp = BackupRepository.PREFIX, message = BackupRepository.PATH_MESSAGE)
+        String path,
+
+        Optional<@Size(min = 1, max = 16_384) String> serviceAccountKey) {
+
+    public GcsBucket {
+        path = requireNonNullElse(path, BackupRepository.DEFAULT_PREFIX);
+    }
+
+    String url() {
+        return "gs://" + bucket + path;
+    }
+
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return url();
+    }
+}
