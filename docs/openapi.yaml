@@ -106,6 +106,8 @@ paths:
           - "FAILOVER_NOT_READY"
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
@@ -156,6 +158,8 @@ paths:
           - "FAILOVER_NOT_READY"
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
@@ -251,6 +255,8 @@ paths:
           - "FAILOVER_NOT_READY"
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
@@ -1324,7 +1330,7 @@ paths:
       tags:
       - "Failover"
       summary: "Acknowledge failovers"
-      description: "Enables automatic failover again after flapping or a restore of the store. After a restore, this adopts the current primary; first make sure that no other control plane manages the cluster."
+      description: "Enables automatic failover again after flapping or a restore of the store. After a restore, this adopts the current primary; first make sure that no other control plane manages the cluster. Also acknowledges the loss of failover slots."
       operationId: "acknowledgeFailovers"
       parameters:
       - name: "id"
@@ -2266,6 +2272,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Cluster ID."
         example: "db"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if failover slots are lost. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -4081,6 +4094,7 @@ paths:
               - "PARAMETERS_REJECTED"
               - "CONFIGURATION_RELOADED"
               - "DRIFT_DETECTED"
+              - "REPLICATION_SLOT_LOST"
               - "DURABILITY_RESTORED"
               - "DURABILITY_DEGRADED"
               - "READINESS_CHANGED"
@@ -4281,6 +4295,7 @@ paths:
               - "PARAMETERS_REJECTED"
               - "CONFIGURATION_RELOADED"
               - "DRIFT_DETECTED"
+              - "REPLICATION_SLOT_LOST"
               - "DURABILITY_RESTORED"
               - "DURABILITY_DEGRADED"
               - "READINESS_CHANGED"
@@ -7424,6 +7439,8 @@ components:
           - "FAILOVER_NOT_READY"
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
@@ -7485,6 +7502,8 @@ components:
           - "FAILOVER_NOT_READY"
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
@@ -7784,7 +7803,7 @@ components:
           - "FULL"
           - "DIFFERENTIAL"
           - "INCREMENTAL"
-          description: "Backup type. Without pgBackRest, every backup is full. Defaults to `FULL`."
+          description: "Backup type. With the built-in engine, every backup is full. Defaults to `FULL`."
     BackupRetention:
       type: "object"
       properties:
@@ -9406,6 +9425,10 @@ components:
           - "REJOIN_FAILING"
           - "STANDBY_DELAYED"
           - "REPLAY_BACKLOG"
+          - "DATA_MISSING"
+          - "REPLICATION_SLOT"
+          - "FAILOVER_SLOTS_MISSING"
+          - "PHYSICAL_SLOTS_LOST"
           - "LOGICAL_SLOTS_LOST"
           description: "Kind of condition."
         blocking:
@@ -10323,6 +10346,7 @@ components:
             - "PARAMETERS_REJECTED"
             - "CONFIGURATION_RELOADED"
             - "DRIFT_DETECTED"
+            - "REPLICATION_SLOT_LOST"
             - "DURABILITY_RESTORED"
             - "DURABILITY_DEGRADED"
             - "READINESS_CHANGED"
@@ -10594,6 +10618,11 @@ components:
           type: "integer"
           format: "int32"
           description: "Usage of the file system of the data or the WAL, whichever is fuller. Absent if unknown."
+        replicationSlots:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ReplicationSlot"
+          description: "Persistent replication slots of the server. Absent if they could not be read."
     NodeDeclaration:
       type: "object"
       properties:
@@ -10818,6 +10847,8 @@ components:
           - "DRIFT"
           - "STORAGE_STALLED"
           - "COMMAND_FAILING"
+          - "REPLICATION_SLOT"
+          - "DATA_MISSING"
           - "TASK_FAILING"
           description: "Kind of problem."
         description:
@@ -11975,6 +12006,7 @@ components:
           - "LEASE_NOT_EXPIRED"
           - "NOT_FENCED"
           - "LAG_ABOVE_MAXIMUM"
+          - "SLOTS_NOT_SYNCHRONIZED"
           - "VERIFICATION_FAILED"
           - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
@@ -12449,6 +12481,7 @@ components:
           - "LEASE_NOT_EXPIRED"
           - "NOT_FENCED"
           - "LAG_ABOVE_MAXIMUM"
+          - "SLOTS_NOT_SYNCHRONIZED"
           - "VERIFICATION_FAILED"
           - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
@@ -12540,6 +12573,39 @@ components:
         error:
           type: "string"
           description: "Error from contacting the node's agent. Absent if it responded."
+    ReplicationSlot:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "Name of the slot."
+        kind:
+          type: "string"
+          enum:
+          - "STANDBY"
+          - "PHYSICAL"
+          - "LOGICAL"
+          description: "`STANDBY` for a physical slot that Holdfast created, otherwise `PHYSICAL` or `LOGICAL`."
+        failover:
+          type: "boolean"
+          description: "Whether the slot is meant to be synchronized to standbys."
+        synced:
+          type: "boolean"
+          description: "Whether the slot was synchronized from a primary."
+        active:
+          type: "boolean"
+          description: "Whether a client uses the slot."
+        invalidated:
+          type: "boolean"
+          description: "Whether the slot is unusable, because WAL or rows that it needs were removed."
+        retainedBytes:
+          type: "integer"
+          format: "int64"
+          description: "Bytes of WAL that the slot retains."
+        xminAge:
+          type: "integer"
+          format: "int64"
+          description: "Age in transactions of the oldest row version that the slot protects from vacuum. Absent if there is none."
     ReplicationView:
       type: "object"
       properties:
@@ -13213,6 +13279,9 @@ components:
         reason:
           type: "string"
           description: "Reason given. May be empty."
+        force:
+          type: "boolean"
+          description: "Whether it proceeds even if failover slots are lost. Absent means `false`."
     ServerRestartRequest:
       type: "object"
       properties:
@@ -13251,6 +13320,8 @@ components:
           - "FAILOVER_NOT_READY"
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"
@@ -13300,6 +13371,8 @@ components:
           - "FAILOVER_NOT_READY"
           - "DURABILITY_WEAKENED"
           - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
           - "DISK_SPACE_LOW"
           - "NODE_PROBLEM"
           - "NO_OBSERVER_QUORUM"

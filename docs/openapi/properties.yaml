@@ -902,6 +902,7 @@ NodeConditions:
   diskUsedPercent: Usage of the file system of the data or the WAL, whichever is fuller. Absent if unknown.
   writesStalledFor: Time for which storage has completed no write. Absent until the agent's write timeout has passed.
   applyDelay: Value of `recovery_min_apply_delay`.
+  replicationSlots: Persistent replication slots of the server. Absent if they could not be read.
   logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
   commandFailure: Error of a command that has failed repeatedly. Absent if there is none.
   problems: Problems that the agent currently detects. Each is a readiness condition and fires `NODE_PROBLEM`.
@@ -1354,6 +1355,16 @@ ReloadViewNodeReloadResult:
   result: Reload result. Absent in a dry run or if the agent is unreachable.
   error: Error from contacting the node's agent. Absent if it responded.
 
+ReplicationSlot:
+  name: Name of the slot.
+  kind: "`STANDBY` for a physical slot that Holdfast created, otherwise `PHYSICAL` or `LOGICAL`."
+  failover: Whether the slot is meant to be synchronized to standbys.
+  synced: Whether the slot was synchronized from a primary.
+  active: Whether a client uses the slot.
+  invalidated: Whether the slot is unusable, because WAL or rows that it needs were removed.
+  retainedBytes: Bytes of WAL that the slot retains.
+  xminAge: Age in transactions of the oldest row version that the slot protects from vacuum. Absent if there is none.
+
 ReplicationView:
   cluster: Cluster ID.
   primary: Node ID of the primary.
@@ -1537,6 +1548,7 @@ ScheduledSwitchover:
   from: Primary to replace. The schedule is void if the primary changes first.
   target: Node to promote. If absent, the best standby is chosen.
   by: User who scheduled the switchover.
+  force: Whether it proceeds even if failover slots are lost. Absent means `false`.
   reason: Reason given. May be empty.
 
 ServerRestartRequest:

@@ -19,13 +19,18 @@ public final class SwitchoverCommand extends PromotionCommand {
     @Option(names = "--at", paramLabel = "TIME", description = "Schedule the switchover for this time.")
     private @Nullable Instant at;
 
+    @Option(
+            names = "--force",
+            description = "Proceed even if failover slots are lost. Requires --reason and the admin scope.")
+    private boolean force;
+
     public SwitchoverCommand(Session session) {
         super(session);
     }
 
     @Override
     ApiPath path() {
-        return pathOf("switchover");
+        return pathOf("switchover").withFlag("force", force);
     }
 
     @Override

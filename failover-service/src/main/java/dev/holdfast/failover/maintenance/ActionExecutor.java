@@ -104,7 +104,8 @@ public final class ActionExecutor {
                         tracker.startedBy(),
                         Optional.empty(),
                         command.reason(),
-                        Optional.of(tracker.operation().toString()));
+                        Optional.of(tracker.operation().toString()),
+                        command.force());
                 submit(tracker, key, retryDelay, () -> request(command.node(), command.cluster(), request));
             }
             case Action.RestartServer command -> {

@@ -70,7 +70,12 @@ public record PrimaryDecision(
 
     private static OperatorRequest switchoverRequest(ClusterPrimary stored, ScheduledSwitchover due) {
         return new OperatorRequest.Switchover(
-                stored.record().fencingToken().epoch(), due.by(), due.target(), due.reason());
+                stored.record().fencingToken().epoch(),
+                due.by(),
+                due.target(),
+                due.reason(),
+                Optional.empty(),
+                due.force().orElse(false));
     }
 
     private static Optional<Rejection> expiryRejection(ClusterPrimary stored, ScheduledSwitchover due, Instant now) {

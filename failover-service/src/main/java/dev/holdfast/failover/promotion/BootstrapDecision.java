@@ -9,6 +9,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
@@ -69,6 +70,16 @@ public sealed interface BootstrapDecision {
                 .map(member -> reports.get(member.id()))
                 .filter(report -> report.postgres() != Postgres.ABSENT)
                 .toList();
+        // The other nodes may be empty only because they are new.
+        List<String> missing = members.stream()
+                .map(member -> reports.get(member.id()))
+                .flatMap(report -> report.conditions().problems().stream()
+                        .filter(problem -> problem.type() == NodeProblem.Type.DATA_MISSING)
+                        .map(problem -> report.node() + " " + problem.description()))
+                .toList();
+        if (!missing.isEmpty() && withData.stream().noneMatch(BootstrapDecision::hasPrimaryData)) {
+            return new Wait("a database may exist on a node that cannot show it: " + String.join("; ", missing));
+        }
         if (withData.isEmpty()) {
             return members.stream()
                     .filter(member -> !member.nofailover())
@@ -92,6 +103,10 @@ public sealed interface BootstrapDecision {
         }
         return new Adopt(InitialTransition.BOOTSTRAPPED.apply(
                 initialRecord(now, policy, members, primary, nextToken(reports.values())), Optional.empty()));
+    }
+
+    private static boolean hasPrimaryData(AgentReport report) {
+        return report.role() == Role.PRIMARY && !report.conditions().has(NodeProblem.Type.DATA_MISSING);
     }
 
     /**

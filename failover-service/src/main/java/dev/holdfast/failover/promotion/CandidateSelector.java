@@ -37,7 +37,7 @@ record CandidateSelector(FailoverConditions conditions) {
     static final long MAX_BACKLOG_BYTES = 64L << 20;
 
     Optional<NodeId> provenCandidate() {
-        return rejection().isPresent() ? Optional.empty() : bestCandidate(eligibleUpToDateStandbys());
+        return rejection().isPresent() ? Optional.empty() : bestSafeCandidate();
     }
 
     /**
@@ -62,7 +62,7 @@ record CandidateSelector(FailoverConditions conditions) {
     Optional<Rejection> rejection() {
         List<NodeId> eligible = eligibleUpToDateStandbys();
         if (!eligible.isEmpty()) {
-            return lagRejection(eligible).or(this::undetachedStandbyRejection);
+            return lagRejection(eligible).or(this::undetachedStandbyRejection).or(this::slotHolderRejection);
         }
         if (requiredLsn().isEmpty()) {
             if (conditions.reliesOnLease() && !conditions.isOldPrimaryUnableToCommit()) {
@@ -129,6 +129,49 @@ record CandidateSelector(FailoverConditions conditions) {
                 .flatMap(report -> rejection(
                         Rejection.Code.CANDIDATE_BEHIND,
                         report.node() + " has not detached yet, and may have more WAL than the candidate"));
+    }
+
+    private Optional<Rejection> slotHolderRejection() {
+        return awaitedSlotHolder()
+                .flatMap(node -> rejection(
+                        Rejection.Code.CANDIDATE_BEHIND,
+                        node + " has failover slots that the most advanced standby lacks, and is catching up"));
+    }
+
+    /**
+     * Returns a standby that would keep more failover slots than the best safe candidate. It is promoted only once it has
+     * all WAL of that candidate. Safety does not depend on it, so it is awaited only for half of the fence timeout.
+     */
+    Optional<NodeId> awaitedSlotHolder() {
+        boolean stoppedForSwitchover =
+                conditions.isSwitchover() && conditions.primaryFinalPosition().isPresent();
+        if (stoppedForSwitchover || isSlotHolderWaitOver()) {
+            return Optional.empty();
+        }
+        Comparator<NodeId> bySlots = new SlotTracker(conditions).byKeptSlots();
+        Optional<NodeId> lastFailed = conditions.record().activeFailover().flatMap(ActiveFailover::lastFailedCandidate);
+        return bestSafeCandidate()
+                .flatMap(best -> conditions.readyStandbys().stream()
+                        .filter(node -> conditions.isEligible(node) && !lastFailed.equals(Optional.of(node)))
+                        .filter(node -> conditions.currentCatchUp().stream()
+                                .allMatch(catchUp -> catchUp.node().equals(node)))
+                        .filter(node -> bySlots.compare(node, best) < 0 && !conditions.isDelayed(node))
+                        .filter(node -> walPosition(node).timeline()
+                                        == walPosition(best).timeline()
+                                && conditions.primaryState().isOnHistory(walPosition(node)))
+                        .min(bySlots.thenComparing(Comparator.naturalOrder())));
+    }
+
+    private boolean isSlotHolderWaitOver() {
+        // Standbys of an async primary that was not fenced are detached only when its lease has expired.
+        return (conditions.reliesOnLease() && !conditions.isFenced(conditions.primary()))
+                ? conditions.isDetachWaitOver()
+                : conditions.hasPhaseLasted(conditions.policy().timing().fence().dividedBy(2));
+    }
+
+    /** Returns the best eligible standby that provably has every acknowledged write. */
+    Optional<NodeId> bestSafeCandidate() {
+        return bestCandidate(eligibleUpToDateStandbys());
     }
 
     private Lsn includingAwaitedStandbys(Lsn acknowledged) {
@@ -273,7 +316,7 @@ record CandidateSelector(FailoverConditions conditions) {
         return conditions.latestReport(node).orElseThrow().position();
     }
 
-    /** Returns the node with the newest timeline and the highest flush LSN. Ties are broken by preference. */
+    /** Returns the node with the newest timeline and the highest flush LSN. Ties are broken by slots and preference. */
     Optional<NodeId> bestCandidate(List<NodeId> nodes) {
         Optional<NodeId> lastFailed = conditions.record().activeFailover().flatMap(ActiveFailover::lastFailedCandidate);
         return nodes.stream()
@@ -284,6 +327,7 @@ record CandidateSelector(FailoverConditions conditions) {
                         .reversed()
                         .thenComparing(
                                 member -> lastFailed.filter(member.id()::equals).isPresent())
+                        .thenComparing(Member::id, new SlotTracker(conditions).byKeptSlots())
                         .thenComparing(byPreference()))
                 .map(Member::id);
     }
@@ -305,7 +349,8 @@ record CandidateSelector(FailoverConditions conditions) {
 
     /**
      * Returns the candidates for a switchover, excluding standbys that detached before they had all WAL. Prepared
-     * standbys come first, then those with little backlog, each in order of preference.
+     * standbys come first, then those with the failover slots, then those with little backlog, each in order of
+     * preference.
      */
     List<NodeId> switchoverCandidates() {
         return conditions.readyStandbys().stream()
@@ -316,6 +361,7 @@ record CandidateSelector(FailoverConditions conditions) {
                         .isEmpty())
                 .flatMap(node -> conditions.member(node).stream())
                 .sorted(Comparator.comparing((Member member) -> !isPrepared(member.id()))
+                        .thenComparing(Member::id, new SlotTracker(conditions).byKeptSlots())
                         .thenComparing(member -> isFarBehind(member.id()))
                         .thenComparing(byPreference()))
                 .map(Member::id)

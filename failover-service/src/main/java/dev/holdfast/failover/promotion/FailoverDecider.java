@@ -70,7 +70,10 @@ public final class FailoverDecider {
                     EventType.FAILOVERS_ACKNOWLEDGED,
                     acknowledged.operator() + " acknowledged the recent failovers",
                     evidence(snapshot)));
-            conditions = conditions.with(conditions.record().withFailovers(List.of()));
+            conditions = conditions.with(conditions
+                    .record()
+                    .withFailovers(List.of())
+                    .withFailoverSlots(conditions.record().failoverSlots().acknowledged()));
         }
         if (conditions.snapshot().request().orElse(null) instanceof OperatorRequest.Degrade degrade
                 && new SyncQuorumPlanner(conditions).lacksStandbys()) {
@@ -312,6 +315,7 @@ public final class FailoverDecider {
         }
         if (conditions.staleRecordRejection().isEmpty()) {
             record = record.with(new DriftTracker(conditions.with(record)).nextDriftStatus(events));
+            record = record.withFailoverSlots(new SlotTracker(conditions.with(record)).nextState(events));
         }
         return conditions.with(withDownSince(conditions, record, events));
     }

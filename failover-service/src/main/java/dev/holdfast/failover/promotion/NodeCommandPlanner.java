@@ -215,6 +215,9 @@ record NodeCommandPlanner(FailoverConditions conditions) {
 
     /** Returns the slots of nodes that have left the cluster and the quorum. They retain WAL needlessly. */
     private Set<String> orphanedSlots(AgentReport primary) {
+        if (conditions.member(primary.node()).isEmpty()) {
+            return Set.of(); // A list of nodes that lacks even the primary does not show that a standby has left.
+        }
         Set<NodeId> retained = new HashSet<>(conditions.otherNodes());
         retained.addAll(conditions.primaryState().guaranteed().standbys());
         retained.addAll(conditions.primaryState().desired().standbys());

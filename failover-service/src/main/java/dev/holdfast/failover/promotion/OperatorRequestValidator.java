@@ -104,9 +104,11 @@ final class OperatorRequestValidator {
         if (following.isEmpty()) {
             return rejection(Rejection.Code.NO_CANDIDATE, "no eligible synchronous standby is following the primary");
         }
+        List<NodeId> candidates = request.target().map(List::of).orElse(following);
+        SlotTracker slots = new SlotTracker(conditions);
         return targetRejection(conditions, request.target())
-                .or(() -> backlogRejection(
-                        conditions, request.target().map(List::of).orElse(following)));
+                .or(() -> request.force() ? Optional.empty() : slots.switchoverRejection(candidates))
+                .or(() -> backlogRejection(conditions, slots.keepingMostSlots(candidates)));
     }
 
     /** A running operation would fail if the roles of its nodes changed. */

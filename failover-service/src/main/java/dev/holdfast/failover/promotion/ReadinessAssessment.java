@@ -35,6 +35,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 .forEach(risk -> findings.add(clusterCondition(ConditionType.DURABILITY_WEAKENED, risk)));
         conditions.snapshot().members().forEach(member -> findings.addAll(nodeConditions(member.id())));
         lostSlotConditions(Optional.empty()).forEach(findings::add);
+        new SlotTracker(conditions).lossCondition().ifPresent(findings::add);
         addFailureDomainWarnings(findings);
         findings.sort(Comparator.comparing(Condition::type));
 
@@ -155,6 +156,8 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 isPrimary || report.upstream().isPresent()
                         ? ConditionType.COMMAND_FAILING
                         : ConditionType.REJOIN_FAILING;
+            case REPLICATION_SLOT -> ConditionType.REPLICATION_SLOT;
+            case DATA_MISSING -> ConditionType.DATA_MISSING;
             case TASK_FAILING -> ConditionType.TASK_FAILING;
         };
     }
@@ -205,29 +208,11 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 : Optional.empty();
     }
 
-    /** Returns a condition for each candidate, or for {@code target}, that lacks logical slots of the primary. */
+    /** Returns the conditions for the slots that the promotion of each candidate, or of {@code target}, would lose. */
     Stream<Condition> lostSlotConditions(Optional<NodeId> target) {
         List<NodeId> candidates =
                 target.map(List::of).orElseGet(() -> new CandidateSelector(conditions).switchoverCandidates());
-        return candidates.stream().flatMap(node -> {
-            List<String> lost = new ArrayList<>(logicalSlots(conditions.primary()));
-            lost.removeAll(logicalSlots(node));
-            return lost.isEmpty()
-                    ? Stream.empty()
-                    : nodeCondition(
-                            node,
-                            ConditionType.LOGICAL_SLOTS_LOST,
-                            "lacks these logical replication slots, which are lost if it is promoted: "
-                                    + String.join(", ", lost))
-                            .stream();
-        });
-    }
-
-    private List<String> logicalSlots(NodeId node) {
-        return conditions
-                .latestReport(node)
-                .map(report -> report.conditions().logicalSlots())
-                .orElse(List.of());
+        return new SlotTracker(conditions).promotionConditions(candidates).stream();
     }
 
     DataLoss dataLoss() {

@@ -14,7 +14,8 @@ import java.util.Optional;
 
 /**
  * Lets a standby stream missing WAL from another standby when no eligible node has every acknowledged write. This
- * happens if the most advanced standby is ineligible or an operator chose another target. Both have already detached
+ * happens if the most advanced standby is ineligible or an operator chose another target. A standby with failover
+ * slots catches up in the same way, so that it can be preferred. Both have already detached
  * from the old primary and do not follow it again in this epoch, so the fencing proof stays valid during the catch-up.
  */
 record StandbyCatchUp(FailoverConditions conditions) {
@@ -65,17 +66,43 @@ record StandbyCatchUp(FailoverConditions conditions) {
 
     private Optional<CatchingUp> nextCatchUp() {
         Optional<CatchingUp> current = conditions.currentCatchUp();
-        if (conditions.lacksQuorumGuarantee()) {
-            return current;
-        }
         // If data loss is allowed, the standby is promoted at the timeout and must be detached by then.
         boolean mustDetach = conditions.isDataLossAllowed() && hasUsedFenceTimeoutFraction(2);
         if (mustDetach
-                || current.filter(catchUp -> hasCaughtUp(catchUp) || hasLostPotentialSource(catchUp))
+                || current.filter(catchUp ->
+                                hasCaughtUp(catchUp) || hasLostPotentialSource(catchUp) || isAbandoned(catchUp))
                         .isPresent()) {
             return current.map(CatchingUp::withoutSource);
         }
-        return current.filter(this::canContinue).or(this::chooseCatchUp).or(() -> current);
+        boolean onlyForSlots = conditions.lacksQuorumGuarantee()
+                || new CandidateSelector(conditions).bestSafeCandidate().isPresent();
+        return current.filter(this::canContinue)
+                .or(onlyForSlots ? this::chooseSlotHolderCatchUp : this::chooseCatchUp)
+                .or(() -> current);
+    }
+
+    /** The source is the best safe candidate, so that it can still be promoted at any time if the catch-up fails. */
+    private Optional<CatchingUp> chooseSlotHolderCatchUp() {
+        CandidateSelector selector = new CandidateSelector(conditions);
+        return selector.awaitedSlotHolder()
+                .filter(this::hasDetached)
+                .flatMap(node -> selector.bestSafeCandidate()
+                        .filter(source -> canCatchUpTo(selector.walPosition(source), selector.walPosition(node)))
+                        .map(source -> new CatchingUp(
+                                node,
+                                Optional.of(source),
+                                selector.walPosition(source).flushed())));
+    }
+
+    /**
+     * Returns whether a catch-up for the sake of slots has lost its source, which is the only case in which the source
+     * is eligible. The standby must then detach again, because it may be promotable with the WAL that it has.
+     */
+    private boolean isAbandoned(CatchingUp current) {
+        return current.source()
+                .filter(conditions::isEligible)
+                .filter(source -> !conditions.readyStandbys().contains(source))
+                .isPresent();
     }
 
     private boolean hasCaughtUp(CatchingUp current) {
@@ -112,10 +139,11 @@ record StandbyCatchUp(FailoverConditions conditions) {
         CandidateSelector selector = new CandidateSelector(conditions);
         return selector.bestCandidate(selector.upToDateStandbys()).flatMap(source -> {
             WalPosition end = selector.walPosition(source);
-            return selector.bestCandidate(detached.stream()
-                            .filter(conditions::isEligible)
-                            .filter(node -> canCatchUpTo(end, selector.walPosition(node)))
-                            .toList())
+            List<NodeId> behind = detached.stream()
+                    .filter(conditions::isEligible)
+                    .filter(node -> canCatchUpTo(end, selector.walPosition(node)))
+                    .toList();
+            return selector.bestCandidate(new SlotTracker(conditions).keepingMostSlots(behind))
                     .map(node -> new CatchingUp(node, Optional.of(source), end.flushed()));
         });
     }

@@ -36,6 +36,7 @@ public final class FailoverMetrics implements SignalSource {
     private final MaintenanceMetrics maintenance;
     private final ReplicationMetrics replication;
     private final ReadinessMetrics readiness;
+    private final SlotMetrics slots;
     private final Map<ClusterId, TrackedCluster> tracked = new ConcurrentHashMap<>();
     private final Map<ClusterId, FailoverSignals> observations = new ConcurrentHashMap<>();
 
@@ -52,6 +53,7 @@ public final class FailoverMetrics implements SignalSource {
         this.maintenance = new MaintenanceMetrics(registry);
         this.replication = new ReplicationMetrics(registry);
         this.readiness = new ReadinessMetrics(registry);
+        this.slots = new SlotMetrics(registry);
     }
 
     /** Updates the metrics of an owned cluster. Failovers that ended before the first call are not counted. */
@@ -81,9 +83,10 @@ public final class FailoverMetrics implements SignalSource {
         readiness.update(cluster, current);
     }
 
-    /** Replaces the observation of an owned cluster from which its alert signals are derived. */
+    /** Replaces the observation of an owned cluster from which its alert signals and slot metrics are derived. */
     public void updateSignals(FailoverSignals observation) {
         observations.put(observation.snapshot().cluster().id(), observation);
+        slots.update(observation);
     }
 
     @Override
@@ -98,6 +101,7 @@ public final class FailoverMetrics implements SignalSource {
         observations.remove(cluster);
         replication.remove(cluster);
         readiness.remove(cluster);
+        slots.remove(cluster);
         maintenance.remove(cluster);
         Optional.ofNullable(tracked.remove(cluster)).ifPresent(known -> registry.remove(known.gauge()));
     }

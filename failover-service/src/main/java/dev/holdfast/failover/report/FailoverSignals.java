@@ -6,10 +6,13 @@ import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +40,7 @@ public record FailoverSignals(
         List<Signal> signals = new ArrayList<>();
         signals.add(Signal.of(AlertType.FAILOVER_NOT_READY, cluster, notReady()));
         signals.add(Signal.of(AlertType.DURABILITY_WEAKENED, cluster, weakenedDurability()));
+        signals.add(Signal.of(AlertType.REPLICATION_SLOT_LOST, cluster, lostSlots()));
         for (Node node : snapshot.nodes()) {
             AgentReport report = reports.get(node.id());
             if (report == null || report.age().compareTo(MAX_REPORT_AGE) > 0) {
@@ -48,6 +52,7 @@ public record FailoverSignals(
                 String summary = "Standby %s has not flushed %d MiB of WAL.".formatted(node.id(), lag >> 20);
                 signals.add(new Signal(AlertType.REPLICATION_LAG, Signal.labelsOf(node), lag, summary));
             }
+            report.conditions().replicationSlots().ifPresent(slots -> signals.add(slotLag(node, slots)));
             report.conditions()
                     .diskUsedPercent()
                     .ifPresent(used -> signals.add(new Signal(
@@ -64,6 +69,43 @@ public record FailoverSignals(
                         .map(problem -> "Node " + report.node() + " " + problem.description() + ".")
                         .collect(Collectors.joining(" ")))
                 .filter(summary -> !summary.isEmpty());
+    }
+
+    /** Returns the slots of each node that has reported them recently. */
+    Map<Node, List<ReplicationSlot>> replicationSlots() {
+        Map<Node, List<ReplicationSlot>> slots = new HashMap<>();
+        for (Node node : snapshot.nodes()) {
+            Optional.ofNullable(reports.get(node.id()))
+                    .filter(report -> report.age().compareTo(MAX_REPORT_AGE) <= 0)
+                    .flatMap(report -> report.conditions().replicationSlots())
+                    .ifPresent(reported -> slots.put(node, reported));
+        }
+        return slots;
+    }
+
+    /** Ignores the slots of standbys, whose lag has an alert of its own. */
+    private static Signal slotLag(Node node, List<ReplicationSlot> slots) {
+        Optional<ReplicationSlot> largest = slots.stream()
+                .filter(slot -> slot.kind() != ReplicationSlot.Kind.STANDBY)
+                .max(Comparator.comparingLong(ReplicationSlot::retainedBytes));
+        return new Signal(
+                AlertType.REPLICATION_SLOT_LAG,
+                Signal.labelsOf(node),
+                largest.map(ReplicationSlot::retainedBytes).orElse(0L),
+                largest.map(slot -> "The %s replication slot %s on node %s retains %d MiB of WAL."
+                                .formatted(
+                                        slot.active() ? "active" : "inactive",
+                                        slot.name(),
+                                        node.id(),
+                                        slot.retainedBytes() >> 20))
+                        .orElse(""));
+    }
+
+    private Optional<String> lostSlots() {
+        return Optional.of(reasons(
+                        condition -> condition.type() == FailoverReadiness.ConditionType.FAILOVER_SLOTS_MISSING))
+                .filter(reason -> !reason.isEmpty())
+                .map(String::strip);
     }
 
     private Optional<String> notReady() {

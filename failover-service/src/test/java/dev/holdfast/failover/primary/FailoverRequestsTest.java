@@ -44,6 +44,16 @@ class FailoverRequestsTest extends FailoverApiTestBase {
     }
 
     @Test
+    void forcedSwitchoverRequiresAdminScopeAndReason() throws Exception {
+        awaitSteady();
+        String body = "{\"reason\": \"the consumer is retired\"}";
+        postAs("operate", "/switchover?force=true", body).andExpect(status().isForbidden());
+        postAs("admin", "/switchover?force=true", "{}")
+                .andExpect(jsonPath("$.errors[0].field").value("reason"));
+        postAs("admin", "/switchover?force=true", body).andExpect(status().isAccepted());
+    }
+
+    @Test
     void allowDataLossRequiresAdminScopeAndReason() throws Exception {
         awaitSteady();
         postAs("operate", "/failover", "{\"allowDataLoss\": true, \"reason\": \"disk failure\"}")

@@ -432,7 +432,7 @@ class PrimaryReconcilerTest {
         SwitchoverRequest request =
                 new SwitchoverRequest(target, Optional.of(fakes.now().plus(delay)), Optional.empty(), Optional.empty());
         change(change -> {
-            FailoverCommands.Outcome outcome = FailoverCommands.scheduleSwitchover(change, DB, request, "me");
+            FailoverCommands.Outcome outcome = FailoverCommands.scheduleSwitchover(change, DB, request, false, "me");
             assertThat(outcome.rejection()).isEmpty();
             return outcome;
         });

@@ -9,8 +9,11 @@ import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +57,23 @@ class BootstrapDecisionTest {
 
         failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
         assertThat(decideAdoption()).isInstanceOf(BootstrapDecision.Wait.class);
+    }
+
+    @Test
+    void createsNoDatabaseWhileDataOfANodeIsMissing() {
+        List.of(A, B, FailoverScenario.C)
+                .forEach(node -> failoverScenario.reportStopped(node, Role.STANDBY, Postgres.ABSENT, false, 0, 0));
+        assertThat(decide()).isInstanceOf(BootstrapDecision.Create.class);
+
+        failoverScenario.withNodeConditions(
+                NodeConditions.NONE.withProblems(
+                        List.of(new NodeProblem(NodeProblem.Type.DATA_MISSING, "is unmounted"))),
+                () -> failoverScenario.reportStopped(B, Role.STANDBY, Postgres.ABSENT, false, 0, 0));
+
+        assertThat(decide())
+                .isInstanceOfSatisfying(
+                        BootstrapDecision.Wait.class,
+                        waiting -> assertThat(waiting.reason()).contains("b is unmounted"));
     }
 
     private BootstrapDecision decide() {

@@ -139,7 +139,8 @@ final class ReportBuilder {
                 failures.repeated(),
                 problems(observed),
                 confirmed,
-                engine.diskUsedPercent());
+                engine.diskUsedPercent(),
+                observed.map(ServerObservation::replicationSlots));
     }
 
     private List<NodeProblem> problems(Optional<ServerObservation> observed) {

@@ -38,6 +38,15 @@ public enum AlertType {
             Unit.BYTES,
             "replication-lag",
             "A standby is at least this far behind its primary."),
+    REPLICATION_SLOT_LAG(
+            Severity.WARNING,
+            600,
+            512 << 20,
+            Unit.BYTES,
+            "replication-slots",
+            "A replication slot that Holdfast did not create retains at least this much WAL."),
+    REPLICATION_SLOT_LOST(
+            Severity.CRITICAL, 0, "replication-slots", "A failover slot was lost in a failover or switchover."),
     DISK_SPACE_LOW(
             Severity.CRITICAL,
             60,
@@ -136,13 +145,14 @@ public enum AlertType {
     public List<List<String>> labelKeys() {
         List<String> node = List.of(Signal.CLUSTER, Signal.NODE, Signal.REGION);
         return switch (this) {
-            case NODE_DOWN, NODE_PROBLEM, REPLICATION_LAG -> List.of(node);
+            case NODE_DOWN, NODE_PROBLEM, REPLICATION_LAG, REPLICATION_SLOT_LAG -> List.of(node);
             case REGION_DOWN -> List.of(List.of(Signal.REGION));
             case CLUSTER_DOWN -> List.of(List.of(Signal.CLUSTER), List.of(Signal.CLUSTER, Signal.COMPONENT));
             case REDUNDANCY_LOST,
                     FAILOVER_BLOCKED,
                     FAILOVER_NOT_READY,
                     DURABILITY_WEAKENED,
+                    REPLICATION_SLOT_LOST,
                     BACKUP_STALE,
                     BACKUP_FAILING,
                     VERIFICATION_FAILED -> List.of(List.of(Signal.CLUSTER));

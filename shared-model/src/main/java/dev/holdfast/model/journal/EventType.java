@@ -85,6 +85,8 @@ public enum EventType implements JournalEventType {
     CONFIGURATION_RELOADED,
     /** An agent detected a change to its node that Holdfast did not make and that affects failover. */
     DRIFT_DETECTED,
+    /** A promoted node lacks failover slots that the former primary had. */
+    REPLICATION_SLOT_LOST,
     /** After drift, the quorum holds every acknowledged write again, or it covers the declared failure domain again. */
     DURABILITY_RESTORED,
     /** The primary acknowledges commits without any standby, or without one outside its failure domain. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param problems every problem that the agent currently detects
  * @param confirmed the highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary
  * @param diskUsedPercent how full the file system of the data or of the WAL is, whichever is fuller; empty if unknown
+ * @param replicationSlots the server's slots, ordered by name; empty, and not an empty list, if they could not be read
  */
 @RecordBuilder
 public record NodeConditions(
@@ -26,7 +27,8 @@ public record NodeConditions(
         Optional<String> commandFailure,
         List<NodeProblem> problems,
         Optional<WalPosition> confirmed,
-        Optional<Integer> diskUsedPercent)
+        Optional<Integer> diskUsedPercent,
+        Optional<List<ReplicationSlot>> replicationSlots)
         implements NodeConditionsBuilder.With {
 
     public static final NodeConditions NONE = new NodeConditions(
@@ -36,12 +38,14 @@ public record NodeConditions(
             Optional.empty(),
             List.of(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     public NodeConditions {
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);
         logicalSlots = List.copyOf(requireNonNullElse(logicalSlots, List.of()));
         problems = List.copyOf(requireNonNullElse(problems, List.of()));
+        replicationSlots = replicationSlots.map(List::copyOf);
     }
 
     /** Returns whether the agent reports a problem of this type. */

@@ -29,6 +29,10 @@ public record NodeProblem(Type type, String description) {
         STORAGE_STALLED,
         /** A command of the control plane fails repeatedly. */
         COMMAND_FAILING,
+        /** A replication slot is abandoned or invalidated, or its consumer can get ahead of the standbys. */
+        REPLICATION_SLOT,
+        /** The node had a database or may have one, but its data directory is missing or cannot be read. */
+        DATA_MISSING,
         /** A task that the agent runs on its own initiative fails. */
         TASK_FAILING
     }

@@ -5,6 +5,7 @@ import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +21,7 @@ import java.util.Set;
  * @param maintenanceTasks pending maintenance tasks for individual nodes
  * @param pendingDataLossChecks former primaries that must return before their data loss can be measured, oldest first
  * @param drift the consequences of changes to the nodes that Holdfast did not make
+ * @param failoverSlots the logical replication slots that a promotion must keep, and those that one has lost
  */
 @RecordBuilder
 public record PrimaryRecord(
@@ -34,11 +36,13 @@ public record PrimaryRecord(
         Instant notBefore,
         MaintenanceTasks maintenanceTasks,
         List<PendingDataLossCheck> pendingDataLossChecks,
-        DriftStatus drift)
+        DriftStatus drift,
+        FailoverSlots failoverSlots)
         implements PrimaryRecordBuilder.With {
 
     public PrimaryRecord {
         pendingDataLossChecks = List.copyOf(pendingDataLossChecks);
+        failoverSlots = Objects.requireNonNullElse(failoverSlots, FailoverSlots.NONE);
         pendingReinit = Set.copyOf(pendingReinit);
         failovers = List.copyOf(failovers);
         if (blocked.isPresent() != (phase == FailoverPhase.BLOCKED)) {
@@ -71,7 +75,8 @@ public record PrimaryRecord(
                 notBefore,
                 MaintenanceTasks.NONE,
                 List.of(),
-                DriftStatus.NONE);
+                DriftStatus.NONE,
+                FailoverSlots.NONE);
     }
 
     /** Returns the record of a cluster whose primary runs with the desired quorum, which is not yet guaranteed. */

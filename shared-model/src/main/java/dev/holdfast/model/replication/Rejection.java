@@ -20,6 +20,8 @@ public record Rejection(Code code, String reason) {
         /** The fence hook has not responded with success. */
         NOT_FENCED,
         LAG_ABOVE_MAXIMUM,
+        /** The candidate of a switchover is not known to have every failover slot. */
+        SLOTS_NOT_SYNCHRONIZED,
         VERIFICATION_FAILED,
         OPERATION_IN_PROGRESS,
         STALE_EPOCH,

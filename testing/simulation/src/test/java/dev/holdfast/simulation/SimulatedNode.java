@@ -207,6 +207,7 @@ final class SimulatedNode {
                                 Optional.empty(),
                                 List.of(),
                                 confirmed(isPrimary),
+                                Optional.empty(),
                                 Optional.empty())),
                 new AgentReport.MaintenanceState(
                         Optional.ofNullable(clonedBy),

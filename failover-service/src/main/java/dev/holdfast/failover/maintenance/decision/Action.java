@@ -29,8 +29,9 @@ public sealed interface Action {
      * Switches over to another node.
      *
      * @param epoch the epoch in which the node is the primary; the action has no effect in any other epoch
+     * @param force whether to proceed even if failover slots are lost
      */
-    record SwitchOver(NodeId node, ClusterId cluster, long epoch, String reason) implements Action {}
+    record SwitchOver(NodeId node, ClusterId cluster, long epoch, boolean force, String reason) implements Action {}
 
     /**
      * Restarts the node's PostgreSQL server through its agent.

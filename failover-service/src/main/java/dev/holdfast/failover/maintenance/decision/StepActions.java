@@ -37,7 +37,12 @@ final class StepActions {
     private static Optional<Action> switchOver(NodeStep context, Node node) {
         ReplicationStatus status = context.replicationStatus();
         return status.isStablePrimary(node.id())
-                ? Optional.of(new Action.SwitchOver(node.id(), node.cluster(), status.epoch(), reason(context)))
+                ? Optional.of(new Action.SwitchOver(
+                        node.id(),
+                        node.cluster(),
+                        status.epoch(),
+                        context.parameters().force(),
+                        reason(context)))
                 : Optional.empty();
     }
 

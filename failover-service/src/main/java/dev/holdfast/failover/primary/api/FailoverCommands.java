@@ -230,7 +230,7 @@ public final class FailoverCommands {
      * @throws ProblemException if the time or the target is invalid
      */
     public static Outcome scheduleSwitchover(
-            StateChange change, ClusterId cluster, SwitchoverRequest request, String caller) {
+            StateChange change, ClusterId cluster, SwitchoverRequest request, boolean force, String caller) {
         ClusterPrimary stored = requirePrimary(change, cluster);
         Instant at = request.at().orElseThrow();
         if (!at.isAfter(change.now()) || at.isAfter(change.now().plus(MAX_SCHEDULE_AHEAD))) {
@@ -250,7 +250,8 @@ public final class FailoverCommands {
                 stored.record().primaryState().primary(),
                 request.target(),
                 caller,
-                request.reason().orElse(""));
+                request.reason().orElse(""),
+                force ? Optional.of(true) : Optional.empty());
         PrimaryJournal.recordEvent(
                 change,
                 stored,

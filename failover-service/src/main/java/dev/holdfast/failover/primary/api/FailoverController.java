@@ -79,18 +79,26 @@ class FailoverController {
             `CLUSTER-failover-EPOCH`, with the `epoch` of the response.""")
     ResponseEntity<?> switchover(
             @PathVariable ClusterId id,
+            @Parameter(
+                            description =
+                                    "Proceeds even if failover slots are lost. Requires the `admin` scope and a reason.")
+                    @RequestParam(defaultValue = "false")
+                    boolean force,
             @Valid @RequestBody(required = false) @Nullable SwitchoverRequest body,
             WriteRequest write) {
         SwitchoverRequest request = body == null ? SwitchoverRequest.EMPTY : body;
+        if (force) {
+            SafetyOverride.requireAllowed(request.reason());
+        }
         String caller = Caller.current().name();
         if (request.at().isPresent()) {
             return requestHandler.executeWrite(
                     write,
                     id,
                     Optional.of(request),
-                    change -> FailoverCommands.scheduleSwitchover(change, id, request, caller));
+                    change -> FailoverCommands.scheduleSwitchover(change, id, request, force, caller));
         }
-        return submit(write, id, Optional.of(request), request.toTemplate(caller));
+        return submit(write, id, Optional.of(request), request.toTemplate(caller, force));
     }
 
     @PostMapping("/switchover/cancel")
@@ -116,7 +124,8 @@ class FailoverController {
     @PostMapping("/failover/acknowledge")
     @Operation(operationId = "acknowledgeFailovers", summary = "Acknowledge failovers", description = """
             Enables automatic failover again after flapping or a restore of the store. After a restore, this \
-            adopts the current primary; first make sure that no other control plane manages the cluster.""")
+            adopts the current primary; first make sure that no other control plane manages the cluster. \
+            Also acknowledges the loss of failover slots.""")
     ResponseEntity<?> acknowledge(
             @PathVariable ClusterId id,
             @Parameter(description = "The current primary, after a restore. Required for a webhook cluster.")

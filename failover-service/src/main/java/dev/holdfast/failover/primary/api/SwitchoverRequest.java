@@ -30,9 +30,15 @@ public record SwitchoverRequest(
     public static final SwitchoverRequest EMPTY =
             new SwitchoverRequest(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** Returns the request for the decider, which starts the switchover immediately. */
-    public RequestTemplate toTemplate(String operator) {
+    /**
+     * Returns the request for the decider, which starts the switchover immediately.
+     *
+     * @param force whether to proceed even if failover slots are lost
+     */
+    public RequestTemplate toTemplate(String operator, boolean force) {
         return new RequestTemplate(
-                epoch, current -> new OperatorRequest.Switchover(current, operator, target, reason.orElse("")));
+                epoch,
+                current -> new OperatorRequest.Switchover(
+                        current, operator, target, reason.orElse(""), Optional.empty(), force));
     }
 }

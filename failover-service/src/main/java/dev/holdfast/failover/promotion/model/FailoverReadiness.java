@@ -94,6 +94,12 @@ public record FailoverReadiness(
         REJOIN_FAILING(false, "Fix the error in the reason, or reinitialize the node."),
         STANDBY_DELAYED(false, "Remove recovery_min_apply_delay if the node should count toward the quorum."),
         REPLAY_BACKLOG(false, "Check the standby's disk and network, and queries that conflict with replay."),
+        DATA_MISSING(false, "Mount the node's volume, or fix the error in the reason."),
+        REPLICATION_SLOT(false, "Reconnect the slot's client, or drop the slot with pg_drop_replication_slot."),
+        FAILOVER_SLOTS_MISSING(
+                false,
+                "Create the slots again and resynchronize their consumers, or POST …/failover/acknowledge if they are no longer needed."),
+        PHYSICAL_SLOTS_LOST(false, "Let each slot's client create it again after a failover, or drop unused slots."),
         LOGICAL_SLOTS_LOST(
                 false,
                 "On PostgreSQL 17 or later, create the slots with failover = true and set sync_replication_slots to on. Otherwise, recreate them after a failover.");

@@ -30,13 +30,26 @@ public sealed interface OperatorRequest {
      * Transfers the primary role without data loss and with minimal interruption.
      *
      * @param operation the ID of the operation that the switchover is part of, if any
+     * @param force whether to proceed even if failover slots are lost
      */
-    record Switchover(long epoch, String operator, Optional<NodeId> target, String reason, Optional<String> operation)
+    record Switchover(
+            long epoch,
+            String operator,
+            Optional<NodeId> target,
+            String reason,
+            Optional<String> operation,
+            boolean force)
             implements OperatorRequest {
 
         /** Creates a switchover that is not part of an operation. */
         public Switchover(long epoch, String operator, Optional<NodeId> target, String reason) {
-            this(epoch, operator, target, reason, Optional.empty());
+            this(epoch, operator, target, reason, Optional.empty(), false);
+        }
+
+        /** Creates a switchover that is not forced. */
+        public Switchover(
+                long epoch, String operator, Optional<NodeId> target, String reason, Optional<String> operation) {
+            this(epoch, operator, target, reason, operation, false);
         }
     }
 

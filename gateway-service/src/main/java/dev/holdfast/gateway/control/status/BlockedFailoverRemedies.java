@@ -44,6 +44,7 @@ final class BlockedFailoverRemedies {
             case VERIFICATION_FAILED ->
                 "Check the log of the new primary for disk, memory or synchronous replication "
                         + "problems. Verification is retried.";
+            case SLOTS_NOT_SYNCHRONIZED -> "Let the consumers of the failover slots catch up, and retry.";
             case PRIMARY_UNHEALTHY -> "Use a failover instead. A switchover requires a healthy primary.";
             case OPERATION_IN_PROGRESS, SCHEDULE_MISSED, AGENT_UNREACHABLE, POINT_OF_NO_RETURN ->
                 "Wait, check the cluster state, and retry.";

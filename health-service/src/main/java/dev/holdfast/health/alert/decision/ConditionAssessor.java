@@ -34,6 +34,8 @@ public final class ConditionAssessor {
             AlertType.FAILOVER_NOT_READY,
             AlertType.DURABILITY_WEAKENED,
             AlertType.REPLICATION_LAG,
+            AlertType.REPLICATION_SLOT_LAG,
+            AlertType.REPLICATION_SLOT_LOST,
             AlertType.DISK_SPACE_LOW,
             AlertType.NODE_PROBLEM,
             AlertType.CERTIFICATE_EXPIRING,

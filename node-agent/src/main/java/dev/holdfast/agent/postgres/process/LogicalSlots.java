@@ -9,15 +9,6 @@ public final class LogicalSlots {
 
     private static final Logger log = LoggerFactory.getLogger(LogicalSlots.class);
 
-    /**
-     * Selects the names of the slots that the server has as a primary, or would keep if it were promoted. Columns that exist
-     * only since version 17 are read through JSON.
-     */
-    static final String USABLE = """
-            SELECT string_agg(slot_name, ' ' ORDER BY slot_name) FROM pg_replication_slots AS s
-            WHERE slot_type = 'logical' AND NOT temporary AND wal_status IS DISTINCT FROM 'lost'
-              AND (NOT pg_is_in_recovery() OR to_jsonb(s) ->> 'synced' = 'true' AND to_jsonb(s) ->> 'invalidation_reason' IS NULL)""";
-
     private LogicalSlots() {}
 
     /**

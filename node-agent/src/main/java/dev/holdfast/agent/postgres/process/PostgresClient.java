@@ -7,7 +7,9 @@ import dev.holdfast.agent.postgres.process.ServerObservation.Standby;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.ServerParameters;
+import dev.holdfast.model.postgres.SlotName;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -78,18 +80,26 @@ public final class PostgresClient implements AutoCloseable {
                 pg_postmaster_start_time()::text AS started_at,
                 pg_size_bytes(current_setting('wal_segment_size')) AS segment_size,
                 (pg_control_system()).system_identifier::text AS system_identifier,
-                (SELECT string_agg(slot_name, ' ' ORDER BY slot_name) FROM pg_replication_slots
-                    WHERE slot_type = 'physical' AND starts_with(slot_name, 'holdfast_')) AS slots,
                 NOT pg_is_in_recovery() OR pg_last_wal_receive_lsn() IS NOT NULL
                     OR EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
                         AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')) AS end_known,
-                   (extract(epoch FROM current_setting('recovery_min_apply_delay')::interval) * 1000)::bigint AS apply_delay,
-                   (%s) AS logical_slots
-            FROM (SELECT 1) AS one LEFT JOIN pg_stat_wal_receiver AS r ON true""".formatted(LogicalSlots.USABLE);
+                   (extract(epoch FROM current_setting('recovery_min_apply_delay')::interval) * 1000)::bigint AS apply_delay
+            FROM (SELECT 1) AS one LEFT JOIN pg_stat_wal_receiver AS r ON true""";
 
     private static final String STANDBYS = """
             SELECT application_name, state, sync_state, sent_lsn, write_lsn, flush_lsn, replay_lsn, reply_time
             FROM pg_stat_replication""";
+
+    /** Columns that exist only since version 17 are read through JSON. */
+    private static final String SLOTS = """
+            SELECT slot_name, slot_type = 'logical' AS logical, active,
+                to_jsonb(s) ->> 'failover' = 'true' AS failover, to_jsonb(s) ->> 'synced' = 'true' AS synced,
+                wal_status = 'lost' OR to_jsonb(s) ->> 'invalidation_reason' IS NOT NULL
+                    OR to_jsonb(s) ->> 'conflicting' = 'true' AS invalidated,
+                greatest(0, CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END
+                    - restart_lsn)::bigint AS retained_bytes,
+                greatest(age(xmin), age(catalog_xmin)) AS xmin_age
+            FROM pg_replication_slots AS s WHERE NOT temporary ORDER BY slot_name""";
 
     private final Endpoint address;
     private final String username;
@@ -195,17 +205,24 @@ public final class PostgresClient implements AutoCloseable {
 
     static ServerObservation observe(Connection connection) throws SQLException {
         List<Standby> standbys = new ArrayList<>();
-        // The driver caches only prepared statements. Otherwise, the server would plan both queries for every poll.
+        List<ReplicationSlot> slots = new ArrayList<>();
+        // The driver caches only prepared statements. Otherwise, the server would plan the queries for every poll.
         try (PreparedStatement standbyQuery = connection.prepareStatement(STANDBYS);
+                PreparedStatement slotQuery = connection.prepareStatement(SLOTS);
                 PreparedStatement serverQuery = connection.prepareStatement(OBSERVE)) {
             try (ResultSet row = standbyQuery.executeQuery()) {
                 while (row.next()) {
                     standbys.add(readStandby(row));
                 }
             }
+            try (ResultSet row = slotQuery.executeQuery()) {
+                while (row.next()) {
+                    slots.add(readSlot(row));
+                }
+            }
             try (ResultSet row = serverQuery.executeQuery()) {
                 row.next();
-                return readObservation(row, standbys);
+                return readObservation(row, standbys, slots);
             }
         }
     }
@@ -285,7 +302,8 @@ public final class PostgresClient implements AutoCloseable {
         return properties;
     }
 
-    private static ServerObservation readObservation(ResultSet row, List<Standby> standbys) throws SQLException {
+    private static ServerObservation readObservation(ResultSet row, List<Standby> standbys, List<ReplicationSlot> slots)
+            throws SQLException {
         Optional<Receiver> receiver = row.getBoolean("has_receiver")
                 ? Optional.of(new Receiver(
                         readText(row, "status"),
@@ -308,14 +326,26 @@ public final class PostgresClient implements AutoCloseable {
                 row.getLong("segment_size"),
                 row.getBoolean("end_known"),
                 standbys,
-                splitColumn(row, "slots"),
-                splitColumn(row, "logical_slots"),
+                slots,
                 Duration.ofMillis(row.getLong("apply_delay")));
     }
 
-    private static List<String> splitColumn(ResultSet row, String column) throws SQLException {
-        String text = readText(row, column);
-        return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
+    private static ReplicationSlot readSlot(ResultSet row) throws SQLException {
+        String name = readText(row, "slot_name");
+        ReplicationSlot.Kind physical =
+                name.startsWith(SlotName.PREFIX) ? ReplicationSlot.Kind.STANDBY : ReplicationSlot.Kind.PHYSICAL;
+        boolean invalidated = row.getBoolean("invalidated");
+        return new ReplicationSlot(
+                name,
+                row.getBoolean("logical") ? ReplicationSlot.Kind.LOGICAL : physical,
+                row.getBoolean("failover"),
+                row.getBoolean("synced"),
+                row.getBoolean("active"),
+                invalidated,
+                invalidated ? 0 : row.getLong("retained_bytes"),
+                Optional.ofNullable(row.getString("xmin_age"))
+                        .filter(_ -> !invalidated)
+                        .map(Long::valueOf));
     }
 
     private static Standby readStandby(ResultSet row) throws SQLException {

@@ -4,6 +4,7 @@ import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.replication.SyncQuorum;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -20,8 +21,7 @@ import java.util.Optional;
  * @param primaryConninfo the effective {@code primary_conninfo}; may contain a password if it was set externally
  * @param startedAt the postmaster's start time, which identifies one run of the server
  * @param segmentSize of WAL segments, in bytes
- * @param slots the names of the slots that agents have created
- * @param logicalSlots that it has as a primary, or would keep if it were promoted
+ * @param replicationSlots its persistent slots, ordered by name
  * @param applyDelay {@code recovery_min_apply_delay}
  * @param endKnown whether {@code flushed} is the end of its WAL; a restarted standby must first replay what it had
  *     received
@@ -42,15 +42,13 @@ public record ServerObservation(
         long segmentSize,
         boolean endKnown,
         List<Standby> standbys,
-        List<String> slots,
-        List<String> logicalSlots,
+        List<ReplicationSlot> replicationSlots,
         Duration applyDelay)
         implements ServerObservationBuilder.With {
 
     public ServerObservation {
         standbys = List.copyOf(standbys);
-        slots = List.copyOf(slots);
-        logicalSlots = List.copyOf(logicalSlots);
+        replicationSlots = List.copyOf(replicationSlots);
     }
 
     /** A standby's WAL receiver, with the end of WAL that the upstream last reported. */
@@ -70,6 +68,23 @@ public record ServerObservation(
             Optional<Lsn> flushed,
             Optional<Lsn> replayed,
             String lastReply) {}
+
+    /** Returns the names of the slots that agents have created. */
+    public List<String> slots() {
+        return replicationSlots.stream()
+                .filter(slot -> slot.kind() == ReplicationSlot.Kind.STANDBY)
+                .map(ReplicationSlot::name)
+                .toList();
+    }
+
+    /** Returns the names of the usable logical slots that it has as a primary, or would keep if it were promoted. */
+    public List<String> logicalSlots() {
+        return replicationSlots.stream()
+                .filter(slot -> slot.kind() == ReplicationSlot.Kind.LOGICAL && !slot.invalidated())
+                .filter(slot -> !inRecovery || slot.synced())
+                .map(ReplicationSlot::name)
+                .toList();
+    }
 
     public PostgresRole role() {
         return inRecovery ? PostgresRole.STANDBY : PostgresRole.PRIMARY;
