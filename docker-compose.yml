@@ -157,6 +157,8 @@ services:
     command: >-
       holdfast-declare http://region:9101 /etc/holdfast/secrets/admin-token /declarations
       http://failover:9301 http://health:9201
+    environment:
+      CONFIRM_REMOVALS: ${CONFIRM_REMOVALS:-}
     restart: "no"
     volumes: [*secrets, "./deploy/compose/declarations:/declarations:ro,z"]
     depends_on:

@@ -487,6 +487,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Application ID."
         example: "shop"
+      - name: "confirm"
+        in: "query"
+        description: "The application ID. Required to remove a region that has instances, or to stop all instances."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -553,6 +560,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Application ID."
         example: "shop"
+      - name: "confirm"
+        in: "query"
+        description: "The application ID. Required if it has instances."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -877,16 +891,32 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Cluster ID."
         example: "web"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster in service loses all serving nodes, all routes, a listener or its published names. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - name: "confirm"
+        in: "query"
+        description: "The cluster ID. Required to remove or replace the backup repository of a database, or to reset its retention to the default."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
       - $ref: "#/components/parameters/dryRun"
       requestBody:
         content:
-          application/yaml:
-            schema:
-              $ref: "#/components/schemas/ClusterDeclaration"
-            example: "routes:\n- host: \"web.example.com\"\n  pathPrefix: \"/\"\ncheck:\n  path: \"/health\"\n  interval: \"1s\"\n  timeout: \"500ms\"\nsynchronization:\n  path: \"/health\"\nnodes:\n- id: \"web-1\"\n  region: \"local\"\n  zone: \"a\"\n  address: \"127.0.0.1:8081\"\n- id: \"web-2\"\n  region: \"local\"\n  zone: \"b\"\n  address: \"127.0.0.1:8082\"\n  weight: 2\n"
           application/json:
             schema:
               $ref: "#/components/schemas/ClusterDeclaration"
@@ -910,6 +940,10 @@ paths:
                 zone: "b"
                 address: "127.0.0.1:8082"
                 weight: 2
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/ClusterDeclaration"
+            example: "routes:\n- host: \"web.example.com\"\n  pathPrefix: \"/\"\ncheck:\n  path: \"/health\"\n  interval: \"1s\"\n  timeout: \"500ms\"\nsynchronization:\n  path: \"/health\"\nnodes:\n- id: \"web-1\"\n  region: \"local\"\n  zone: \"a\"\n  address: \"127.0.0.1:8081\"\n- id: \"web-2\"\n  region: \"local\"\n  zone: \"b\"\n  address: \"127.0.0.1:8082\"\n  weight: 2\n"
         required: true
       responses:
         "200":
@@ -948,7 +982,7 @@ paths:
       tags:
       - "Clusters"
       summary: "Delete a cluster"
-      description: "Also deletes its nodes."
+      description: "Also deletes its nodes and its application. Data directories and backups are kept."
       operationId: "deleteCluster"
       parameters:
       - name: "id"
@@ -959,6 +993,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Cluster ID."
         example: "web"
+      - name: "confirm"
+        in: "query"
+        description: "The cluster ID. Required if it has a primary, instances or nodes that have joined."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -1001,6 +1042,26 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Cluster ID."
         example: "sample"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster in service loses all serving nodes, all routes, a listener or its published names. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - name: "confirm"
+        in: "query"
+        description: "The cluster ID. Required to remove or replace the backup repository of a database, or to reset its retention to the default."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -1009,7 +1070,7 @@ paths:
         content:
           application/merge-patch+json:
             schema:
-              $ref: "#/components/schemas/ClusterDeclaration"
+              $ref: "#/components/schemas/ClusterPatch"
             example:
               balancing:
                 policy: "LEAST_REQUEST"
@@ -4702,7 +4763,7 @@ paths:
         content:
           application/merge-patch+json:
             schema:
-              $ref: "#/components/schemas/NodeDeclaration"
+              $ref: "#/components/schemas/NodePatch"
             example:
               weight: 5
         required: true
@@ -5654,7 +5715,7 @@ paths:
         content:
           application/merge-patch+json:
             schema:
-              $ref: "#/components/schemas/RegionDeclaration"
+              $ref: "#/components/schemas/RegionPatch"
             example:
               labels:
                 provider: "on-premises"
@@ -7696,6 +7757,55 @@ components:
       required:
       - "account"
       - "container"
+    AzureContainerPatch:
+      type: "object"
+      properties:
+        account:
+          type:
+          - "string"
+          - "null"
+          pattern: "[a-z0-9]{3,24}"
+          description: "Name of the storage account."
+        container:
+          type:
+          - "string"
+          - "null"
+          pattern: "[a-z0-9][a-z0-9-]{1,61}[a-z0-9]"
+          description: "Name of an existing container."
+        endpoint:
+          type:
+          - "string"
+          - "null"
+          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
+          description: "HTTPS URL of the service, without the account. Defaults to `https://blob.core.windows.net`."
+        path:
+          type:
+          - "string"
+          - "null"
+          maxLength: 500
+          minLength: 0
+          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Prefix of all blobs. Defaults to `/holdfast`."
+        pathStyle:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the account is part of the path instead of the host name. Defaults to `false`."
+        accountKey:
+          type:
+          - "string"
+          - "null"
+          description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
+        sasToken:
+          type:
+          - "string"
+          - "null"
+          description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
+        caCertificate:
+          type:
+          - "string"
+          - "null"
+          description: "PEM certificates that replace the system's trust store. Defaults to none."
     Backup:
       type: "object"
       properties:
@@ -7794,6 +7904,34 @@ components:
         encryptionKey:
           type: "string"
           description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
+    BackupRepositoryPatch:
+      type: "object"
+      properties:
+        directory:
+          type:
+          - "string"
+          - "null"
+          description: "Absolute path at which every node sees the same storage. Set exactly one of this, `s3`, `azure` and `gcs`."
+        s3:
+          description: "S3-compatible bucket. Requires pgBackRest."
+          oneOf:
+          - $ref: "#/components/schemas/S3BucketPatch"
+          - type: "null"
+        azure:
+          description: "Container in Azure Blob Storage. Requires pgBackRest."
+          oneOf:
+          - $ref: "#/components/schemas/AzureContainerPatch"
+          - type: "null"
+        gcs:
+          description: "Bucket in Google Cloud Storage. Requires pgBackRest."
+          oneOf:
+          - $ref: "#/components/schemas/GcsBucketPatch"
+          - type: "null"
+        encryptionKey:
+          type:
+          - "string"
+          - "null"
+          description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
     BackupRequest:
       type: "object"
       properties:
@@ -7809,6 +7947,17 @@ components:
       properties:
         fullBackups:
           type: "integer"
+          format: "int32"
+          maximum: 10000
+          minimum: 1
+          description: "Number of full backups that are kept with all later backups and WAL. Snapshots and the last verified backup are kept in addition. Defaults to `2`."
+    BackupRetentionPatch:
+      type: "object"
+      properties:
+        fullBackups:
+          type:
+          - "integer"
+          - "null"
           format: "int32"
           maximum: 10000
           minimum: 1
@@ -7830,6 +7979,36 @@ components:
           description: "Cron expression for restore verifications. Defaults to none."
         timeZone:
           type: "string"
+          maxLength: 100
+          minLength: 0
+          description: "IANA time zone of the expressions. Defaults to `UTC`."
+    BackupSchedulePatch:
+      type: "object"
+      properties:
+        full:
+          type:
+          - "string"
+          - "null"
+          description: "Cron expression for full backups, such as `0 1 * * 0`. Defaults to none."
+        differential:
+          type:
+          - "string"
+          - "null"
+          description: "Cron expression for backups of the changes since the last full backup. Defaults to none."
+        incremental:
+          type:
+          - "string"
+          - "null"
+          description: "Cron expression for backups of the changes since the last backup. Defaults to none."
+        verification:
+          type:
+          - "string"
+          - "null"
+          description: "Cron expression for restore verifications. Defaults to none."
+        timeZone:
+          type:
+          - "string"
+          - "null"
           maxLength: 100
           minLength: 0
           description: "IANA time zone of the expressions. Defaults to `UTC`."
@@ -7863,6 +8042,49 @@ components:
           description: "Options of pgBackRest, for both repositories. Defaults to the default of each option."
       required:
       - "repository"
+    BackupSettingsPatch:
+      type: "object"
+      properties:
+        engine:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "PGBACKREST"
+          - "BUILT_IN"
+          - null
+          description: "Program that writes the repositories. `BUILT_IN` needs no pgBackRest, but takes only full, uncompressed backups to an unencrypted directory. Defaults to `PGBACKREST`."
+        repository:
+          description: "Location of the backups and the archived WAL."
+          oneOf:
+          - $ref: "#/components/schemas/BackupRepositoryPatch"
+          - type: "null"
+        secondRepository:
+          description: "Another location that receives all WAL, and has backups of its own. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/BackupRepositoryPatch"
+          - type: "null"
+        schedule:
+          description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
+          oneOf:
+          - $ref: "#/components/schemas/BackupSchedulePatch"
+          - type: "null"
+        retention:
+          description: "How many backups are kept."
+          oneOf:
+          - $ref: "#/components/schemas/BackupRetentionPatch"
+          - type: "null"
+        parallelism:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Number of pgBackRest processes. Defaults to one per CPU core, up to 4."
+        pgbackrest:
+          description: "Options of pgBackRest, for both repositories. Defaults to the default of each option."
+          oneOf:
+          - $ref: "#/components/schemas/PgBackRestOptionsPatch"
+          - type: "null"
     BackupStatus:
       type: "object"
       properties:
@@ -7953,11 +8175,67 @@ components:
         regions:
           $ref: "#/components/schemas/RegionPreference"
           description: "Preference among regions. Defaults to none."
+    BalancingPatch:
+      type: "object"
+      properties:
+        policy:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "WEIGHTED_ROUND_ROBIN"
+          - "LEAST_REQUEST"
+          - "CONSISTENT_HASH"
+          - null
+          description: "Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`."
+        hashKey:
+          description: "Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address."
+          oneOf:
+          - $ref: "#/components/schemas/HashKeyPatch"
+          - type: "null"
+        panicThreshold:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
+        preferZone:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`."
+        slowStart:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
+        stickyCookie:
+          description: "Cookie-based session affinity. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/StickyCookiePatch"
+          - type: "null"
+        regions:
+          description: "Preference among regions. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/RegionPreferencePatch"
+          - type: "null"
     CacheSettings:
       type: "object"
       properties:
         staleIfError:
           type: "string"
+          example: "500ms"
+          description: "Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`."
+    CacheSettingsPatch:
+      type: "object"
+      properties:
+        staleIfError:
+          type:
+          - "string"
+          - "null"
           example: "500ms"
           description: "Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`."
     CertificateCheck:
@@ -7969,6 +8247,21 @@ components:
           description: "Remaining certificate lifetime below which the check is degraded. Disabled by default."
         failedBefore:
           type: "string"
+          example: "500ms"
+          description: "Remaining certificate lifetime below which the check fails. Disabled by default."
+    CertificateCheckPatch:
+      type: "object"
+      properties:
+        degradedBefore:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Remaining certificate lifetime below which the check is degraded. Disabled by default."
+        failedBefore:
+          type:
+          - "string"
+          - "null"
           example: "500ms"
           description: "Remaining certificate lifetime below which the check fails. Disabled by default."
     Chart:
@@ -8061,6 +8354,131 @@ components:
           description: "Verification of node certificates when `protocol` is `HTTPS`."
         nodes:
           type: "array"
+          items:
+            $ref: "#/components/schemas/NodeDeclaration"
+          maxItems: 5000
+          minItems: 0
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+    ClusterPatch:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID. Optional; must match the path."
+        redundancy:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "ACTIVE_ACTIVE"
+          - "ACTIVE_PASSIVE"
+          - "N_PLUS_ONE"
+          - null
+          description: "Redundancy model. Defaults to `N_PLUS_ONE` with `spares`, `ACTIVE_PASSIVE` with `postgresql` or `webhook`, otherwise `ACTIVE_ACTIVE`."
+        routes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Route"
+          maxItems: 100
+          minItems: 0
+          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
+        protocol:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "HTTP1"
+          - "HTTPS"
+          - "H2C"
+          - "H2"
+          - null
+          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
+        check:
+          description: "Health check. Defaults to a `POSTGRESQL` check for PostgreSQL clusters, otherwise an `HTTP` check."
+          oneOf:
+          - $ref: "#/components/schemas/HealthCheckPatch"
+          - type: "null"
+        balancing:
+          description: "Load balancing settings."
+          oneOf:
+          - $ref: "#/components/schemas/BalancingPatch"
+          - type: "null"
+        retries:
+          description: "Retry, hedging and timeout settings."
+          oneOf:
+          - $ref: "#/components/schemas/RetriesPatch"
+          - type: "null"
+        ejection:
+          description: "Outlier detection settings."
+          oneOf:
+          - $ref: "#/components/schemas/EjectionPatch"
+          - type: "null"
+        limits:
+          description: "Concurrency and size limits, applied by each gateway separately."
+          oneOf:
+          - $ref: "#/components/schemas/LimitsPatch"
+          - type: "null"
+        drainTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
+        synchronization:
+          description: "Endpoint that must return 200 before a joining node receives traffic. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/SynchronizationHookPatch"
+          - type: "null"
+        restart:
+          description: "Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node."
+          oneOf:
+          - $ref: "#/components/schemas/RestartHookPatch"
+          - type: "null"
+        postgresql:
+          description: "Makes this a managed PostgreSQL cluster."
+          oneOf:
+          - $ref: "#/components/schemas/PostgresSettingsPatch"
+          - type: "null"
+        publish:
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/PublicationPatch"
+          - type: "null"
+        webhook:
+          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL."
+          oneOf:
+          - $ref: "#/components/schemas/WebhookSettingsPatch"
+          - type: "null"
+        spares:
+          description: "Makes this an N+1 cluster with spare nodes."
+          oneOf:
+          - $ref: "#/components/schemas/SpareSettingsPatch"
+          - type: "null"
+        cache:
+          description: "Enables response caching in the gateways. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/CacheSettingsPatch"
+          - type: "null"
+        mirror:
+          description: "Mirrors requests to another cluster. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/MirrorSettingsPatch"
+          - type: "null"
+        tls:
+          description: "Verification of node certificates when `protocol` is `HTTPS`."
+          oneOf:
+          - $ref: "#/components/schemas/NodeTlsPatch"
+          - type: "null"
+        nodes:
+          type:
+          - "array"
+          - "null"
           items:
             $ref: "#/components/schemas/NodeDeclaration"
           maxItems: 5000
@@ -8445,6 +8863,33 @@ components:
           description: "Record type that the response must contain. Defaults to `A`."
       required:
       - "name"
+    DnsCheckPatch:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+          maxLength: 253
+          minLength: 0
+          pattern: "[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?"
+          description: "Fully qualified name to query."
+        recordType:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "A"
+          - "AAAA"
+          - "CNAME"
+          - "MX"
+          - "NS"
+          - "PTR"
+          - "SOA"
+          - "SRV"
+          - "TXT"
+          - null
+          description: "Record type that the response must contain. Defaults to `A`."
     DrPlanDeclaration:
       type: "object"
       properties:
@@ -8995,6 +9440,51 @@ components:
           maximum: 100
           minimum: 0
           description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
+    EjectionPatch:
+      type: "object"
+      properties:
+        consecutiveFailures:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
+        failurePercent:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
+        slowAfter:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time to response headers above which a request counts toward `failurePercent`. Disabled by default."
+        baseEjectionTime:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Duration of the first ejection, added again for each consecutive one. Defaults to `10s`."
+        maxEjectionTime:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Maximum duration of an ejection. Defaults to `5m`."
+        maxEjectionPercent:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
     EvacuationImpact:
       type: "object"
       properties:
@@ -9309,6 +9799,103 @@ components:
           type: "string"
           example: "500ms"
           description: "Period over which failovers are counted. Defaults to `1h`."
+    FailoverPolicyFlappingPatch:
+      type: "object"
+      properties:
+        limit:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`."
+        window:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Period over which failovers are counted. Defaults to `1h`."
+    FailoverPolicyPatch:
+      type: "object"
+      properties:
+        durability:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "QUORUM"
+          - "ASYNC"
+          - "FENCE"
+          - null
+          description: "`QUORUM` uses synchronous replication. `ASYNC` can lose acknowledged writes. `FENCE` is for webhook clusters only. Defaults to `QUORUM`."
+        synchronousStandbys:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 50
+          minimum: 1
+          description: "Number of standbys that must flush each commit in `QUORUM` durability. Defaults to `1`."
+        onCrash:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "RESTART"
+          - "FAIL_OVER"
+          - null
+          description: "Action when the primary's server exits. `FAIL_OVER` falls back to a restart if too few standbys are ready. Defaults to `FAIL_OVER`."
+        maximumLagOnFailover:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag for an automatic failover in `ASYNC` durability, in bytes. Defaults to `1048576`."
+        timing:
+          description: "Timeouts of the failover phases."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyTimingPatch"
+          - type: "null"
+        flapping:
+          description: "Limit on repeated automatic failovers."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyFlappingPatch"
+          - type: "null"
+        hooks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/FailoverHook"
+          maxItems: 10
+          minItems: 0
+          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
+        verification:
+          description: "Consistency checks run after promotion. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyVerificationPatch"
+          - type: "null"
+        onStandbyLoss:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "WAIT"
+          - "DEGRADE"
+          - null
+          description: "What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a standby has caught up. Defaults to `WAIT`."
+        failureDomain:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "NODE"
+          - "ZONE"
+          - "REGION"
+          - null
+          description: "Largest unit whose loss the cluster must survive. With `ZONE` or `REGION`, which require `QUORUM` durability, synchronous standbys are chosen outside that of the primary while one is connected. Defaults to `NODE`."
     FailoverPolicyTiming:
       type: "object"
       properties:
@@ -9344,6 +9931,57 @@ components:
           type: "string"
           example: "500ms"
           description: "Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`."
+    FailoverPolicyTimingPatch:
+      type: "object"
+      properties:
+        freshness:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Maximum age of a usable agent report. Defaults to `1s`."
+        fence:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to `10s`."
+        promote:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time allowed for the candidate to accept writes. Defaults to `10s`."
+        verify:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time allowed to write and read back a test row. Defaults to `10s`."
+        recover:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time that the failover waits for the remaining nodes to rejoin. Defaults to `5m`."
+        lease:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time that an `ASYNC` primary may accept writes without contact with a controller. Defaults to `10s`."
+        leaseMargin:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Extra wait after the lease expires, to allow for clock drift. Defaults to `1s`."
+        start:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`."
     FailoverPolicyVerification:
       type: "object"
       properties:
@@ -9356,6 +9994,24 @@ components:
           description: "Queries that must return the same result on the new primary and a standby. Defaults to none."
         timeout:
           type: "string"
+          example: "500ms"
+          description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
+    FailoverPolicyVerificationPatch:
+      type: "object"
+      properties:
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ConsistencyCheck"
+          maxItems: 20
+          minItems: 0
+          description: "Queries that must return the same result on the new primary and a standby. Defaults to none."
+        timeout:
+          type:
+          - "string"
+          - "null"
           example: "500ms"
           description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
     FailoverReadiness:
@@ -9750,6 +10406,29 @@ components:
           type: "string"
           example: "500ms"
           description: "Time for which a damped node must pass every check. Defaults to `5m`."
+    FlapDampingPatch:
+      type: "object"
+      properties:
+        limit:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 2
+          description: "Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`."
+        window:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Period over which transitions are counted. Defaults to `10m`."
+        recoveryPeriod:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time for which a damped node must pass every check. Defaults to `5m`."
     GatewayClusterView:
       type: "object"
       properties:
@@ -9887,6 +10566,28 @@ components:
           description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
       required:
       - "bucket"
+    GcsBucketPatch:
+      type: "object"
+      properties:
+        bucket:
+          type:
+          - "string"
+          - "null"
+          pattern: "[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]"
+          description: "Name of an existing bucket."
+        path:
+          type:
+          - "string"
+          - "null"
+          maxLength: 500
+          minLength: 0
+          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Prefix of all objects. Defaults to `/holdfast`."
+        serviceAccountKey:
+          type:
+          - "string"
+          - "null"
+          description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
     GrpcCheck:
       type: "object"
       properties:
@@ -9899,6 +10600,22 @@ components:
         tls:
           type: "boolean"
           description: "Whether to connect with TLS. Defaults to `false`."
+    GrpcCheckPatch:
+      type: "object"
+      properties:
+        service:
+          type:
+          - "string"
+          - "null"
+          maxLength: 500
+          minLength: 0
+          pattern: "[\\x21-\\x7e]*"
+          description: "Service name to check. Defaults to empty, which checks the whole server."
+        tls:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether to connect with TLS. Defaults to `false`."
     HashKey:
       type: "object"
       properties:
@@ -9907,6 +10624,19 @@ components:
           description: "Name of the header to hash. Requests without it use the client address."
         cookie:
           type: "string"
+          description: "Name of the cookie to hash. Requests without it use the client address."
+    HashKeyPatch:
+      type: "object"
+      properties:
+        header:
+          type:
+          - "string"
+          - "null"
+          description: "Name of the header to hash. Requests without it use the client address."
+        cookie:
+          type:
+          - "string"
+          - "null"
           description: "Name of the cookie to hash. Requests without it use the client address."
     HealthCheck:
       type: "object"
@@ -10024,11 +10754,189 @@ components:
           additionalProperties:
             $ref: "#/components/schemas/RegionalCheck"
           description: "Overrides by region ID. Defaults to none."
+    HealthCheckPatch:
+      type: "object"
+      properties:
+        type:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "HTTP"
+          - "HTTPS"
+          - "TCP"
+          - "TLS"
+          - "POSTGRESQL"
+          - "GRPC"
+          - "REDIS"
+          - "DNS"
+          - "HEARTBEAT"
+          - null
+          description: "Check protocol. Defaults to `HTTP`."
+        path:
+          type:
+          - "string"
+          - "null"
+          maxLength: 2048
+          minLength: 0
+          pattern: "/[\\x21-\\x7e]*"
+          description: "Request path of HTTP and HTTPS checks. Defaults to `/`."
+        expectedStatus:
+          type:
+          - "string"
+          - "null"
+          maxLength: 200
+          minLength: 0
+          pattern: "[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*"
+          description: "Successful status codes and ranges, such as `200,301-302`. Defaults to `200-299`."
+        port:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Port to check. Defaults to the node's port."
+        tlsVerify:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether checks over TLS verify the certificate. Defaults to `true`."
+        interval:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time between checks of a healthy node, at least `50ms`. Defaults to `1s`."
+        fastInterval:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time between checks after a failure, at most `interval`. Defaults to `interval`, or `250ms` for `POSTGRESQL` where `interval` and `timeout` allow."
+        timeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
+        rise:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. Defaults to `2`."
+        fall:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of consecutive failures for an opinion to become `DOWN`. Defaults to `3`."
+        jitter:
+          type:
+          - "number"
+          - "null"
+          format: "double"
+          maximum: 0.5
+          minimum: 0.0
+          description: "Fraction of the interval by which a check may run early. Defaults to `0.1`."
+        degradedAfter:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Response time above which a successful check is degraded. Disabled by default."
+        authorization:
+          type:
+          - "string"
+          - "null"
+          description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
+        http:
+          description: "Options for `HTTP` and `HTTPS` checks."
+          oneOf:
+          - $ref: "#/components/schemas/HttpCheckPatch"
+          - type: "null"
+        tcp:
+          description: "Options for `TCP` and `TLS` checks."
+          oneOf:
+          - $ref: "#/components/schemas/TcpCheckPatch"
+          - type: "null"
+        certificate:
+          description: "Certificate expiry thresholds for checks over TLS."
+          oneOf:
+          - $ref: "#/components/schemas/CertificateCheckPatch"
+          - type: "null"
+        grpc:
+          description: "Options for `GRPC` checks."
+          oneOf:
+          - $ref: "#/components/schemas/GrpcCheckPatch"
+          - type: "null"
+        redis:
+          description: "Options for `REDIS` checks."
+          oneOf:
+          - $ref: "#/components/schemas/RedisCheckPatch"
+          - type: "null"
+        dns:
+          description: "Query of `DNS` checks. Required for that type."
+          oneOf:
+          - $ref: "#/components/schemas/DnsCheckPatch"
+          - type: "null"
+        heartbeat:
+          description: "Options for `HEARTBEAT` checks."
+          oneOf:
+          - $ref: "#/components/schemas/HeartbeatCheckPatch"
+          - type: "null"
+        flapDamping:
+          description: "Delays the recovery of a node that fails repeatedly. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/FlapDampingPatch"
+          - type: "null"
+        dependsOn:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 20
+          minItems: 0
+          description: "Clusters that the nodes depend on. While one is down, only refused connections count as failed checks. Defaults to none."
+        serverName:
+          type:
+          - "string"
+          - "null"
+          description: "Name used for SNI, certificate verification and the `Host` header over TLS. Defaults to the node's host, with `tls.serverName` for the handshake if set."
+        postgresql:
+          description: "SQL options for `POSTGRESQL` checks. Defaults to none, which requires no credentials."
+          oneOf:
+          - $ref: "#/components/schemas/PostgresCheckPatch"
+          - type: "null"
+        regions:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            oneOf:
+            - $ref: "#/components/schemas/RegionalCheckPatch"
+            - type: "null"
+          description: "Overrides by region ID. Defaults to none."
     HeartbeatCheck:
       type: "object"
       properties:
         ttl:
           type: "string"
+          example: "500ms"
+          description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
+    HeartbeatCheckPatch:
+      type: "object"
+      properties:
+        ttl:
+          type:
+          - "string"
+          - "null"
           example: "500ms"
           description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
     HookRun:
@@ -10206,6 +11114,55 @@ components:
           type: "object"
           additionalProperties:
             type: "string"
+          description: "Required values in the body, by JSONPath. Defaults to none."
+    HttpCheckPatch:
+      type: "object"
+      properties:
+        method:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "GET"
+          - "HEAD"
+          - null
+          description: "Request method. Defaults to `GET`."
+        headers:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+          description: "Request headers, which may include `Host`. Other values are shown as `***`. Defaults to none."
+        expectedHeaders:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+          description: "Required response headers and their values. Defaults to none."
+        expectedText:
+          type:
+          - "string"
+          - "null"
+          description: "Text required in the first 64 KiB of the body. Defaults to none."
+        expectedPattern:
+          type:
+          - "string"
+          - "null"
+          description: "RE2 expression that must match in the first 64 KiB of the body. Defaults to none."
+        expectedJson:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
           description: "Required values in the body, by JSONPath. Defaults to none."
     Instance:
       type: "object"
@@ -10446,6 +11403,44 @@ components:
           type: "integer"
           format: "int32"
           description: "Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default."
+    LimitsPatch:
+      type: "object"
+      properties:
+        nodeRequests:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Maximum in-flight requests per node. Unlimited by default."
+        clusterRequests:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default."
+        adaptive:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether to limit concurrency automatically when requests queue up. Defaults to `false`."
+        bodySize:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+          description: "Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting."
+        streamIdleTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Idle timeout while reading a response body. Defaults to no cluster-specific limit."
+        nodeRate:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default."
     MaintenanceTasks:
       type: "object"
       properties:
@@ -10587,6 +11582,24 @@ components:
           description: "Percentage of requests mirrored. Defaults to `100`."
       required:
       - "cluster"
+    MirrorSettingsPatch:
+      type: "object"
+      properties:
+        cluster:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster that receives the mirrored requests. Its responses are discarded."
+        percent:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Percentage of requests mirrored. Defaults to `100`."
     NodeConditions:
       type: "object"
       properties:
@@ -10835,6 +11848,102 @@ components:
         reason:
           type: "string"
           description: "Error reported by PostgreSQL."
+    NodePatch:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID. Required inside a cluster declaration; otherwise optional and must match the path."
+        cluster:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID. Required when the node is declared on its own."
+        region:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        zone:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Zone ID within the region."
+        address:
+          type:
+          - "string"
+          - "null"
+          example: "10.0.0.7:8080"
+          description: "Address of the node, as `host:port`."
+        weight:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Traffic share relative to the other nodes. 0 receives no traffic. Defaults to `1`."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+          description: "Key-value labels that routes can select. Defaults to none."
+        adminState:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          - null
+          description: "Administrative state. Defaults to the current state, or `ENABLED` for a new node."
+        agent:
+          type:
+          - "string"
+          - "null"
+          example: "10.0.0.7:8080"
+          description: "Address of the node's agent, as `host:port`. Required for PostgreSQL nodes only."
+        priority:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Promotion priority. Higher values are preferred. Defaults to `100`."
+        nofailover:
+          type:
+          - "boolean"
+          - "null"
+          description: "Excludes the node from promotion. Defaults to `false`."
+        spare:
+          type:
+          - "boolean"
+          - "null"
+          description: "Makes the node a spare of an N+1 cluster. Defaults to `false`."
+        tier:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 9
+          minimum: 0
+          description: "Traffic tier. A higher tier receives traffic only when lower tiers have too few available nodes. Defaults to `0`."
     NodeProblem:
       type: "object"
       properties:
@@ -10868,6 +11977,29 @@ components:
           description: "Trusted CA certificates in PEM format. Defaults to the JVM's trust store."
         clientBundle:
           type: "string"
+          description: "Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none."
+    NodeTlsPatch:
+      type: "object"
+      properties:
+        serverName:
+          type:
+          - "string"
+          - "null"
+          description: "Name used for SNI and certificate verification. Defaults to the host of the address."
+        verify:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether to verify the certificate chain and name. Defaults to `true`."
+        ca:
+          type:
+          - "string"
+          - "null"
+          description: "Trusted CA certificates in PEM format. Defaults to the JVM's trust store."
+        clientBundle:
+          type:
+          - "string"
+          - "null"
           description: "Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none."
     NodeTrafficView:
       type: "object"
@@ -11505,6 +12637,39 @@ components:
           maximum: 9
           minimum: 1
           description: "Compression level. Defaults to `1`."
+    PgBackRestOptionsPatch:
+      type: "object"
+      properties:
+        stanza:
+          type:
+          - "string"
+          - "null"
+          description: "Name under which the repositories store the cluster. Defaults to the cluster's ID."
+        archiveAsync:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether waiting WAL segments are uploaded in parallel. WAL is never dropped. Defaults to `false`."
+        compressType:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "NONE"
+          - "BZ2"
+          - "GZ"
+          - "LZ4"
+          - "ZST"
+          - null
+          description: "Compression of new backups and WAL. Defaults to `ZST`."
+        compressLevel:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 9
+          minimum: 1
+          description: "Compression level. Defaults to `1`."
     PodSet:
       type: "object"
       properties:
@@ -11604,6 +12769,55 @@ components:
           description: "Required first value of the result, as text. Defaults to any."
       required:
       - "user"
+    PostgresCheckPatch:
+      type: "object"
+      properties:
+        user:
+          type:
+          - "string"
+          - "null"
+          maxLength: 63
+          minLength: 0
+          description: "Login role. Its password is `check.authorization`."
+        database:
+          type:
+          - "string"
+          - "null"
+          maxLength: 63
+          minLength: 0
+          pattern: ".*\\S.*"
+          description: "Database to connect to. Defaults to `postgres`."
+        tls:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether TLS is required. Defaults to `false`."
+        role:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "PRIMARY"
+          - "STANDBY"
+          - "ANY"
+          - null
+          description: "Required replication role. Defaults to `ANY`."
+        maximumLag:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+          description: "Maximum WAL lag of a standby, in bytes. Requires `pg_monitor`. Unlimited by default."
+        query:
+          type:
+          - "string"
+          - "null"
+          description: "One SELECT that must succeed. Defaults to none."
+        expected:
+          type:
+          - "string"
+          - "null"
+          description: "Required first value of the result, as text. Defaults to any."
     PostgresSettings:
       type: "object"
       properties:
@@ -11674,6 +12888,108 @@ components:
           - "V1"
           - "V2"
           description: "PROXY protocol version sent to the nodes. Disabled by default."
+    PostgresSettingsListenersPatch:
+      type: "object"
+      properties:
+        readWrite:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Port that routes to the primary. Defaults to none."
+        readOnly:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Port that routes to healthy standbys within `maximumLag`. Defaults to none."
+        holdTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time that a new connection waits for a primary. Defaults to `30s`."
+        connectTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Timeout of one connection attempt to a node. Defaults to `1s`."
+        idleTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time after which an idle connection is closed. `0s` disables it. Defaults to `0s`."
+        maxConnections:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100000
+          minimum: 1
+          description: "Maximum connections per gateway, including waiting ones. Defaults to `1000`."
+        maximumLag:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag of a standby for read-only connections, in bytes. Defaults to `16777216`."
+        proxyProtocol:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "V1"
+          - "V2"
+          - null
+          description: "PROXY protocol version sent to the nodes. Disabled by default."
+    PostgresSettingsPatch:
+      type: "object"
+      properties:
+        failover:
+          description: "Failover policy."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyPatch"
+          - type: "null"
+        listeners:
+          description: "TCP ports that the gateways open for this cluster. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/PostgresSettingsListenersPatch"
+          - type: "null"
+        parameters:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+          description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+        backup:
+          description: "Backups and WAL archiving. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/BackupSettingsPatch"
+          - type: "null"
+        bootstrap:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "INITDB"
+          - "RESTORE"
+          - null
+          description: "What happens if no node has a database. `INITDB` creates an empty one, and `RESTORE` waits for a restore. Defaults to `INITDB`."
+        poolers:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Pooler"
+          maxItems: 10
+          minItems: 0
+          description: "PgBouncer instances that are paused during a switchover. Defaults to none."
     PrimaryStatus:
       type: "object"
       properties:
@@ -11958,6 +13274,8 @@ components:
             - "safety-rule-violated"
             - "referenced-by-safety-rule"
             - "last-healthy-node"
+            - "last-route"
+            - "confirmation-required"
             - "cluster-not-ready"
             - "failover-rejected"
             - "stale-command"
@@ -12056,6 +13374,39 @@ components:
           description: "TTL of the records, a duration in whole seconds. Defaults to `5s`."
       required:
       - "zone"
+    PublicationDnsPatch:
+      type: "object"
+      properties:
+        zone:
+          type:
+          - "string"
+          - "null"
+          example: "orders.example.org."
+          description: "DNS zone to update."
+        primary:
+          type:
+          - "string"
+          - "null"
+          example: "orders.example.org."
+          description: "Name that resolves to the primary."
+        standbys:
+          type:
+          - "string"
+          - "null"
+          example: "orders.example.org."
+          description: "Name that resolves to the serving standbys."
+        nodes:
+          type:
+          - "string"
+          - "null"
+          example: "orders.example.org."
+          description: "Name that resolves to all serving nodes of a cluster without a primary."
+        ttl:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "TTL of the records, a duration in whole seconds. Defaults to `5s`."
     PublicationKubernetes:
       type: "object"
       properties:
@@ -12077,6 +13428,46 @@ components:
           description: "Port of the Services. Defaults to `5432`."
       required:
       - "namespace"
+    PublicationKubernetesPatch:
+      type: "object"
+      properties:
+        namespace:
+          type:
+          - "string"
+          - "null"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Namespace of the Services."
+        primary:
+          type:
+          - "string"
+          - "null"
+          description: "Name of the Service for the primary."
+        standbys:
+          type:
+          - "string"
+          - "null"
+          description: "Name of the Service for the serving standbys."
+        port:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 65535
+          minimum: 1
+          description: "Port of the Services. Defaults to `5432`."
+    PublicationPatch:
+      type: "object"
+      properties:
+        dns:
+          description: "Publishes A and AAAA records by dynamic DNS update. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/PublicationDnsPatch"
+          - type: "null"
+        kubernetes:
+          description: "Publishes Kubernetes Services without selectors. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/PublicationKubernetesPatch"
+          - type: "null"
     PublicationView:
       type: "object"
       properties:
@@ -12231,6 +13622,18 @@ components:
           - "MASTER"
           - "REPLICA"
           description: "Required replication role. Defaults to any."
+    RedisCheckPatch:
+      type: "object"
+      properties:
+        role:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "MASTER"
+          - "REPLICA"
+          - null
+          description: "Required replication role. Defaults to any."
     RegionDeclaration:
       type: "object"
       properties:
@@ -12361,6 +13764,41 @@ components:
           type: "integer"
           format: "int32"
           description: "Number of those nodes that it considers down."
+    RegionPatch:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID. Optional; must match the path."
+        displayName:
+          type:
+          - "string"
+          - "null"
+          description: "Human-readable name. Defaults to the ID."
+        zones:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 100
+          minItems: 0
+          description: "Failure domains within the region."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+          description: "Free-form key-value labels. Defaults to none."
     RegionPreference:
       type: "object"
       properties:
@@ -12386,6 +13824,43 @@ components:
           type: "object"
           additionalProperties:
             type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Preferred region by client CIDR for `GEOGRAPHIC`. The longest prefix wins."
+    RegionPreferencePatch:
+      type: "object"
+      properties:
+        policy:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "WEIGHTED"
+          - "PRIORITY"
+          - "LATENCY"
+          - "GEOGRAPHIC"
+          - "LOCAL"
+          - null
+          description: "Selects the preferred region by node weights (`WEIGHTED`), declared sequence (`PRIORITY`), connect time (`LATENCY`), client subnet (`GEOGRAPHIC`) or gateway location (`LOCAL`). Defaults to `WEIGHTED`."
+        order:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 100
+          minItems: 0
+          description: "Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `LOCAL`. Unlisted regions come last."
+        clients:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
             example: "shop-1"
             pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Preferred region by client CIDR for `GEOGRAPHIC`. The longest prefix wins."
@@ -12450,6 +13925,51 @@ components:
           description: "Overrides `check.fall` in this region."
         degradedAfter:
           type: "string"
+          example: "500ms"
+          description: "Overrides `check.degradedAfter` in this region."
+    RegionalCheckPatch:
+      type: "object"
+      properties:
+        port:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Overrides `check.port` in this region."
+        interval:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Overrides `check.interval` in this region."
+        fastInterval:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Overrides `check.fastInterval` in this region."
+        timeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Overrides `check.timeout` in this region."
+        rise:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Overrides `check.rise` in this region."
+        fall:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Overrides `check.fall` in this region."
+        degradedAfter:
+          type:
+          - "string"
+          - "null"
           example: "500ms"
           description: "Overrides `check.degradedAfter` in this region."
     ReinitializeRequest:
@@ -12676,6 +14196,28 @@ components:
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
       required:
       - "url"
+    RestartHookPatch:
+      type: "object"
+      properties:
+        url:
+          type:
+          - "string"
+          - "null"
+          maxLength: 2048
+          minLength: 0
+          pattern: "https?://[\\x21-\\x7e]+"
+          description: "URL that receives a POST, with `{node}` substituted. 200 or 204 means that the old process has exited; after 202 the call is repeated."
+        timeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Timeout of one call. Defaults to `60s`."
+        authorization:
+          type:
+          - "string"
+          - "null"
+          description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
     RestoreRequest:
       type: "object"
       properties:
@@ -12767,6 +14309,50 @@ components:
           description: "Retry budget, as a percentage of the requests in the last 10 seconds. Defaults to `20`."
         budgetMinimumPerSecond:
           type: "integer"
+          format: "int32"
+          maximum: 10000
+          minimum: 0
+          description: "Retries per second allowed regardless of traffic. Defaults to `3`."
+    RetriesPatch:
+      type: "object"
+      properties:
+        maxAttempts:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 10
+          minimum: 1
+          description: "Maximum attempts, each on a different node. 1 disables retries. Defaults to `3`."
+        perTryTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time after which an idempotent request without response headers is abandoned and sent to another node, which executes it again. Disabled by default."
+        hedge:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to `true`."
+        requestTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time allowed until response headers over all attempts, after which the client receives 504. Defaults to `30s`."
+        budgetPercent:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Retry budget, as a percentage of the requests in the last 10 seconds. Defaults to `20`."
+        budgetMinimumPerSecond:
+          type:
+          - "integer"
+          - "null"
           format: "int32"
           maximum: 10000
           minimum: 0
@@ -13136,6 +14722,62 @@ components:
       required:
       - "bucket"
       - "endpoint"
+    S3BucketPatch:
+      type: "object"
+      properties:
+        endpoint:
+          type:
+          - "string"
+          - "null"
+          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
+          description: "HTTPS URL of the service, such as `https://s3.eu-west-1.amazonaws.com`."
+        bucket:
+          type:
+          - "string"
+          - "null"
+          pattern: "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"
+          description: "Name of an existing bucket."
+        region:
+          type:
+          - "string"
+          - "null"
+          maxLength: 63
+          minLength: 0
+          pattern: "[\\x21-\\x7e]+"
+          description: "Region of the bucket. Defaults to `us-east-1`."
+        path:
+          type:
+          - "string"
+          - "null"
+          maxLength: 500
+          minLength: 0
+          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Prefix of all objects. Defaults to `/holdfast`."
+        pathStyle:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the bucket is part of the path instead of the host name. Defaults to `false`."
+        accessKeyId:
+          type:
+          - "string"
+          - "null"
+          description: "Access key ID. Defaults to `webIdentity`, or else the credentials of the instance's IAM role."
+        secretAccessKey:
+          type:
+          - "string"
+          - "null"
+          description: "Secret access key. Masked in responses."
+        webIdentity:
+          description: "IAM role that is assumed with an OpenID Connect token, instead of an access key. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/S3BucketWebIdentityPatch"
+          - type: "null"
+        caCertificate:
+          type:
+          - "string"
+          - "null"
+          description: "PEM certificates that replace the system's trust store. Defaults to none."
     S3BucketWebIdentity:
       type: "object"
       properties:
@@ -13153,6 +14795,25 @@ components:
           description: "Path of the token on every node. Defaults to `/var/run/secrets/eks.amazonaws.com/serviceaccount/token`."
       required:
       - "roleArn"
+    S3BucketWebIdentityPatch:
+      type: "object"
+      properties:
+        roleArn:
+          type:
+          - "string"
+          - "null"
+          maxLength: 2048
+          minLength: 0
+          pattern: "arn:[\\x21-\\x7e]+"
+          description: "ARN of the IAM role."
+        tokenFile:
+          type:
+          - "string"
+          - "null"
+          maxLength: 1000
+          minLength: 0
+          pattern: "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
+          description: "Path of the token on every node. Defaults to `/var/run/secrets/eks.amazonaws.com/serviceaccount/token`."
     SafetyRuleDeclaration:
       type: "object"
       properties:
@@ -13520,6 +15181,21 @@ components:
           type: "string"
           example: "500ms"
           description: "Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`."
+    SpareSettingsPatch:
+      type: "object"
+      properties:
+        required:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          description: "Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares."
+        stabilization:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`."
     SparesStatus:
       type: "object"
       properties:
@@ -13830,6 +15506,32 @@ components:
           description: "Whether clients stay on a node or in a region. Defaults to `NODE`."
       required:
       - "name"
+    StickyCookiePatch:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          minLength: 0
+          pattern: "[A-Za-z0-9!#$%&'*+.^_`|~-]+"
+          description: "Cookie name."
+        maxAge:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Cookie lifetime, up to `400d`. By default, it expires when the browser closes."
+        scope:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "NODE"
+          - "REGION"
+          - null
+          description: "Whether clients stay on a node or in a region. Defaults to `NODE`."
     StoreEvent:
       type: "object"
       properties:
@@ -14063,6 +15765,29 @@ components:
           description: "Timeout of one request. Defaults to `2s`."
       required:
       - "path"
+    SynchronizationHookPatch:
+      type: "object"
+      properties:
+        path:
+          type:
+          - "string"
+          - "null"
+          maxLength: 2048
+          minLength: 0
+          pattern: "/[\\x21-\\x7e]*"
+          description: "Path on the node that is polled with GET until it returns 200."
+        interval:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Time between requests. Defaults to `1s`."
+        timeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Timeout of one request. Defaults to `2s`."
     TcpCheck:
       type: "object"
       properties:
@@ -14071,6 +15796,19 @@ components:
           description: "Text sent after connecting. Defaults to none."
         expect:
           type: "string"
+          description: "Text required in the response. Defaults to none, so connecting is sufficient."
+    TcpCheckPatch:
+      type: "object"
+      properties:
+        send:
+          type:
+          - "string"
+          - "null"
+          description: "Text sent after connecting. Defaults to none."
+        expect:
+          type:
+          - "string"
+          - "null"
           description: "Text required in the response. Defaults to none, so connecting is sufficient."
     VerificationReport:
       type: "object"
@@ -14164,3 +15902,66 @@ components:
           description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
       required:
       - "promote"
+    WebhookSettingsPatch:
+      type: "object"
+      properties:
+        fence:
+          type:
+          - "string"
+          - "null"
+          description: "URL that stops a node from serving. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
+        promote:
+          type:
+          - "string"
+          - "null"
+          maxLength: 2048
+          minLength: 0
+          pattern: "https?://[\\x21-\\x7e]+"
+          description: "URL that makes a node active. 200 or 204 confirms it."
+        verify:
+          type:
+          - "string"
+          - "null"
+          description: "URL that verifies the new active node. Defaults to none, so the health check decides."
+        rejoin:
+          type:
+          - "string"
+          - "null"
+          description: "URL that returns a node to the cluster as a standby or spare. Defaults to none."
+        primary:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that is active when the cluster is declared. Defaults to the node with the highest priority."
+        timeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "Timeout of one call. Defaults to `5s`."
+        authorization:
+          type:
+          - "string"
+          - "null"
+          description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
+        timing:
+          description: "Timeouts of the failover phases."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyTimingPatch"
+          - type: "null"
+        flapping:
+          description: "Limit on repeated automatic failovers."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyFlappingPatch"
+          - type: "null"
+        hooks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/FailoverHook"
+          maxItems: 10
+          minItems: 0
+          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."

@@ -12,7 +12,7 @@ container:
   args:
     - {{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
     - {{ include "holdfast.serviceUrl" (dict "root" .root "component" "health" "suffix" "pods") }}
-  env: {{ toJson .secrets }}
+  env: {{ append .secrets (dict "name" "CONFIRM_REMOVALS" "value" (join " " .root.Values.confirmRemovals)) | toJson }}
   resources:
     requests: {cpu: 10m, memory: 16Mi}
     limits: {memory: 64Mi}

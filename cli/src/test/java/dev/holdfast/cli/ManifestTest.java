@@ -22,6 +22,13 @@ class ManifestTest {
 
     private static final String REGION = "{'id': 'eu', 'zones': ['a'], 'nodes': 3, 'version': 7}";
 
+    private static final String DATABASE = """
+            {'id': 'db', 'version': 7, 'nodes': [{'id': 'db-1'}, {'id': 'db-2'}], 'declaration': {
+              'routes': [{'host': 'a.example', 'pathPrefix': '/', 'filters': ['SetRequestHeader=Key, SECRET']},
+                         {'host': 'b.example', 'pathPrefix': '/'}],
+              'postgresql': {'listeners': {'readWrite': 5432}, 'backup': {'repository': {'directory': '/backups'}}},
+              'nodes': [{'id': 'db-1', 'labels': {'rack': 'r1'}}, {'id': 'db-2'}]}}""";
+
     @Test
     void appliesADirectoryInDependencyOrder(@TempDir Path directory) throws IOException {
         Files.writeString(
@@ -36,7 +43,8 @@ class ManifestTest {
 
         Result result = cli.run("apply -f " + directory).assertExit(ExitCode.OK);
 
-        assertThat(result.out()).isEqualTo("region/eu unchanged\nregion/us configured\ncluster/web created\n");
+        assertThat(result.out())
+                .isEqualTo("region/eu unchanged\nregion/us configured\n  removed zones: a\ncluster/web created\n");
         assertThat(cli.requests.get(1).body()).isEqualTo("{'zones':['a']}");
     }
 
@@ -151,10 +159,61 @@ class ManifestTest {
     void diffReportsAChangedSecretWithoutShowingIt() {
         cli.input = "kind: Cluster\nid: web\nrestart: {authorization: SECRET}";
         String cluster = "{'id': 'web', 'declaration': {'restart': {'authorization': '***'}}, 'version': 7}";
-        cli.on("GET /clusters/web", cluster).on("PUT /clusters/web?dryRun=true", cluster.replace('7', '8'));
+        cli.on("GET /clusters/web", cluster)
+                .on("PUT /clusters/web?force=true&reason=preview&confirm=web&dryRun=true", cluster.replace('7', '8'));
 
         assertThat(cli.run("diff -f -").assertExit(ExitCode.DIFFERENT).out())
                 .contains("Only hidden values")
                 .doesNotContain("SECRET");
+    }
+
+    @Test
+    void applyNamesWhatItRemoves() {
+        cli.input = "kind: Cluster\nid: db";
+        cli.on("GET /clusters/db", DATABASE).on("PUT /clusters/db?dryRun=true", """
+                {'id': 'db', 'version': 8, 'declaration': {
+                  'routes': [{'host': 'a.example', 'pathPrefix': '/', 'filters': []}],
+                  'postgresql': {'listeners': {}},
+                  'nodes': [{'id': 'db-1', 'labels': {}}]}}""");
+
+        assertThat(cli.run("apply --dry-run -f -").assertExit(ExitCode.OK).out())
+                .isEqualTo("""
+                cluster/db configured (dry run)
+                  removed routes[a.example/].filters: SetRequestHeader
+                  removed routes: b.example/
+                  removed postgresql.listeners.readWrite
+                  removed postgresql.backup
+                  removed nodes[db-1].labels.rack
+                  removed nodes: db-2
+                """);
+    }
+
+    @Test
+    void applyConfirmsOnlyTheNamedResources() {
+        cli.input = "kind: Region\nid: db\n---\nkind: Cluster\nid: db\n---\nkind: Cluster\nid: web";
+        cli.on("PUT /regions/db", REGION)
+                .on("PUT /clusters/db?force=true&reason=retired&confirm=db", DATABASE)
+                .on("PUT /clusters/web?force=true&reason=retired", DATABASE);
+
+        cli.run("apply -f - --force --reason retired --confirm db").assertExit(ExitCode.OK);
+    }
+
+    @Test
+    void deleteNamesWhatItRemoves() {
+        cli.on("GET /clusters/db", DATABASE)
+                .on("GET /applications/db", "{'id': 'db'}")
+                .on("DELETE /clusters/db?confirm=db&dryRun=true", "");
+
+        assertThat(cli.run("delete cluster db --confirm db --dry-run")
+                        .assertExit(ExitCode.OK)
+                        .out())
+                .isEqualTo("""
+                cluster/db deleted (dry run)
+                  removed nodes: db-1, db-2
+                  removed routes: a.example/, b.example/
+                  removed postgresql.listeners
+                  removed postgresql.backup
+                  removed application: db
+                """);
     }
 }

@@ -80,6 +80,9 @@ public abstract class ApiTest {
             change.resources(RegionResources.INSTANCE).stream()
                     .map(Instance::node)
                     .forEach(node -> change.delete(RegionResources.INSTANCE, node));
+            change.resources(RegionResources.POD_SET)
+                    .forEach(pods ->
+                            change.delete(RegionResources.POD_SET, pods.application(), pods.region(), pods.release()));
             change.resources(RegionResources.HOST).stream()
                     .map(Host::id)
                     .forEach(host -> Workloads.deleteHost(change, host));
@@ -128,7 +131,7 @@ public abstract class ApiTest {
 
     /** Declares the cluster orders in the region eu, with a primary and two standbys. */
     protected void declareOrders() {
-        expectSuccess(put("/api/v1/clusters/orders", ORDERS));
+        expectSuccess(put("/api/v1/clusters/orders?force=true&reason=reset&confirm=orders", ORDERS));
         bootstrapPrimary(store);
     }
 

@@ -30,7 +30,8 @@ class OpenApiTest extends ApiTest {
                 .bodyJson()
                 .extractingPath(put + ".parameters[*].name")
                 .asArray()
-                .containsExactlyInAnyOrder("id", "If-Match", "If-None-Match", "Idempotency-Key", "dryRun");
+                .containsExactlyInAnyOrder(
+                        "id", "force", "reason", "confirm", "If-Match", "If-None-Match", "Idempotency-Key", "dryRun");
         assertThat(api.read(put + ".responses.422.$ref", String.class)).isEqualTo("#/components/responses/Problem422");
         assertThat(api.read(
                         "$.components.responses.Problem422.content['application/problem+json'].schema.$ref",

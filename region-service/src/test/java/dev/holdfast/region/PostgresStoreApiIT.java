@@ -203,7 +203,8 @@ class PostgresStoreApiIT {
     void rejectsFuzzedDocuments() {
         Map<String, Integer> outcomes = new DocumentFuzzRunner(mvc, store).send(500, () -> {
             assertThat(put("regions/eu", ApiTest.EU, null, null)).hasStatus2xxSuccessful();
-            assertThat(put("clusters/orders", ApiTest.ORDERS, null, null)).hasStatus2xxSuccessful();
+            assertThat(put("clusters/orders?force=true&reason=reset&confirm=orders", ApiTest.ORDERS, null, null))
+                    .hasStatus2xxSuccessful();
             ApiTest.bootstrapPrimary(store);
             assertThat(put("clusters/shop", ApiTest.SHOP, null, null)).hasStatus2xxSuccessful();
         });

@@ -1,21 +1,43 @@
 package dev.holdfast.cli.manifest;
 
 import dev.holdfast.cli.output.OutputOptions;
+import dev.holdfast.cli.resource.Removals;
 import dev.holdfast.cli.session.DryRunOption;
 import dev.holdfast.cli.session.Session;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Creates or replaces resources. */
 @Command(
         name = "apply",
         description = "Create or replace the resources in manifest files. Omitted fields take their defaults, and"
-                + " nodes that a cluster's manifest omits are removed. Stops at the first error.")
+                + " nodes that a cluster's manifest omits are removed. Lists what it removes, and stops at the"
+                + " first error.")
 public final class ApplyCommand implements Runnable {
 
     @Mixin
     private ManifestOptions files = new ManifestOptions();
+
+    @Option(
+            names = "--force",
+            description = "Apply even if a cluster in service loses all serving nodes, all routes, a listener or its"
+                    + " published names. Requires --reason.")
+    private boolean force;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for --force, recorded in the journal.")
+    private @Nullable String reason;
+
+    @Option(
+            names = "--confirm",
+            paramLabel = "ID",
+            description = "Confirm that this cluster loses its backup repository or retention settings, or that this"
+                    + " application loses all instances in a region. Repeatable.")
+    private List<String> confirmed = new ArrayList<>();
 
     @Mixin
     private DryRunOption dryRun = new DryRunOption();
@@ -35,7 +57,11 @@ public final class ApplyCommand implements Runnable {
         Change.submit(
                 session.api(),
                 manifests,
+                new Overrides(force, Optional.ofNullable(reason), confirmed::contains),
                 dryRun.isEnabled(),
-                change -> output.printNext(session.terminal(), change.after(), () -> dryRun.label(change.summary())));
+                change -> output.printNext(
+                        session.terminal(),
+                        change.after(),
+                        () -> Removals.report(dryRun.label(change.summary()), change.removals())));
     }
 }

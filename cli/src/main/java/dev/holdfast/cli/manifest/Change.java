@@ -7,6 +7,8 @@ import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
 import dev.holdfast.cli.output.Yaml;
+import dev.holdfast.cli.resource.Removals;
+import dev.holdfast.cli.resource.ResourceKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,13 +28,15 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
      *
      * @throws CommandException with the name of the manifest that failed
      */
-    static void submit(ApiClient api, List<Manifest> manifests, boolean dryRun, Consumer<Change> consumer) {
+    static void submit(
+            ApiClient api, List<Manifest> manifests, Overrides overrides, boolean dryRun, Consumer<Change> consumer) {
         boolean previewedCreation = false;
         for (Manifest manifest : manifests) {
             Change change;
             try {
                 ApiPath path = manifest.kind().path(manifest.id());
-                change = new Change(manifest, api.find(path), api.put(path, manifest.declaration(), dryRun));
+                change = new Change(
+                        manifest, api.find(path), api.put(overrides.pathOf(manifest), manifest.declaration(), dryRun));
             } catch (CommandException e) {
                 String note = previewedCreation && e.exitCode() != ExitCode.UNAVAILABLE
                         ? "\n  A dry run does not see the resources that earlier manifests would create."
@@ -55,6 +59,13 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
     /** Returns a line such as {@code cluster/db configured}. */
     String summary() {
         return manifest.name() + (before.isEmpty() ? " created" : isUnchanged() ? " unchanged" : " configured");
+    }
+
+    /** Returns a line for each part of the declaration that the manifest removes. */
+    List<String> removals() {
+        ResourceKind kind = manifest.kind();
+        return before.map(live -> Removals.between(kind.toManifest(live), kind.toManifest(after)))
+                .orElse(List.of());
     }
 
     /** Returns a unified diff of the declarations. Requires that the resource has changed. */

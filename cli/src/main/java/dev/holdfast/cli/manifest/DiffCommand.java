@@ -24,7 +24,7 @@ public final class DiffCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Manifest> manifests = files.read(session.environment().input());
-        Change.submit(session.api(), manifests, true, change -> {
+        Change.submit(session.api(), manifests, Overrides.PREVIEW, true, change -> {
             if (!change.isUnchanged()) {
                 session.terminal().print(change.diff());
                 result = ExitCode.DIFFERENT;

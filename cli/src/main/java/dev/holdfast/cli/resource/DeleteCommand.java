@@ -3,14 +3,19 @@ package dev.holdfast.cli.resource;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.session.DryRunOption;
 import dev.holdfast.cli.session.Session;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes a declared resource, or ends a silence. */
 @Command(
         name = "delete",
-        description = "Delete a declared resource, or end a silence. Deleting a cluster also deletes its nodes.")
+        description = "Delete a declared resource, or end a silence. Deleting a cluster also deletes its nodes"
+                + " and its application.")
 public final class DeleteCommand implements Runnable {
 
     @Parameters(
@@ -22,6 +27,12 @@ public final class DeleteCommand implements Runnable {
 
     @Parameters(index = "1", paramLabel = "ID", description = "ID of the resource.")
     private String id = "";
+
+    @Option(
+            names = "--confirm",
+            paramLabel = "ID",
+            description = "Repeat the ID to confirm the deletion of a cluster or application that is in use.")
+    private @Nullable String confirm;
 
     @Mixin
     private DryRunOption dryRun = new DryRunOption();
@@ -37,7 +48,21 @@ public final class DeleteCommand implements Runnable {
         if (!kind.isDeletable()) {
             throw CommandException.usage(kind.plural() + " cannot be deleted");
         }
-        session.api().delete(kind.path(id), dryRun.isEnabled());
-        session.terminal().print(dryRun.label(kind.singular() + "/" + id + " deleted"));
+        List<String> removals = findRemovals();
+        session.api().delete(kind.path(id).with("confirm", confirm), dryRun.isEnabled());
+        session.terminal().print(Removals.report(dryRun.label(kind.singular() + "/" + id + " deleted"), removals));
+    }
+
+    private List<String> findRemovals() {
+        if (kind != ResourceKind.CLUSTER && kind != ResourceKind.APPLICATION) {
+            return List.of();
+        }
+        List<String> removals =
+                new ArrayList<>(Removals.ofDeletion(session.api().get(kind.path(id))));
+        if (kind == ResourceKind.CLUSTER
+                && session.api().find(ResourceKind.APPLICATION.path(id)).isPresent()) {
+            removals.add("removed application: " + id);
+        }
+        return removals;
     }
 }

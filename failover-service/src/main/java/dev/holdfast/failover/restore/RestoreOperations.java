@@ -3,7 +3,6 @@ package dev.holdfast.failover.restore;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.primary.api.FailoverCommands;
@@ -41,9 +40,6 @@ public final class RestoreOperations {
     static final String ADOPT = "adopt-primary";
     static final String AWAIT_STANDBYS = "await-standbys";
 
-    private static final ProblemType CONFIRMATION_REQUIRED =
-            ProblemType.of(409, "confirmation-required", "The restore would replace existing data");
-
     private RestoreOperations() {}
 
     /**
@@ -60,7 +56,7 @@ public final class RestoreOperations {
         boolean confirmed = request.confirm().equals(Optional.of(id));
         if (!confirmed && (record.isPresent() || request.confirm().isPresent())) {
             throw ProblemException.ofField(
-                    CONFIRMATION_REQUIRED,
+                    ProblemCode.CONFIRMATION_REQUIRED,
                     "confirm",
                     "must be \"" + id + "\", because the restore replaces all data of this cluster and discards every"
                             + " change after the target");

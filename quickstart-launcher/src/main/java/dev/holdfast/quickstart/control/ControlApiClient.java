@@ -25,6 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ControlApiClient {
 
+    /** The query that lets a cluster declaration move all nodes, as a start with other ports does. */
+    public static final String MOVE_NODES = "?force=true&reason=quickstart+addresses";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Applies to 503 responses. On a busy machine, the store can be slow for seconds. */
@@ -90,7 +93,7 @@ public final class ControlApiClient {
         }
     }
 
-    /** Creates the resource, or applies {@code update} to its declaration and stores the result if it differs. */
+    /** Creates the cluster, or applies {@code update} to its declaration and stores the result if it differs. */
     public void putOrUpdate(String path, JsonNode initial, Consumer<ObjectNode> update)
             throws IOException, InterruptedException {
         Optional<JsonNode> existing = get(path);
@@ -102,7 +105,10 @@ public final class ControlApiClient {
         ObjectNode declaration = (ObjectNode) current.path("declaration").deepCopy();
         update.accept(declaration);
         if (!declaration.equals(current.path("declaration"))) {
-            put(path, declaration, Optional.of(current.path("version").asLong()));
+            put(
+                    path + MOVE_NODES,
+                    declaration,
+                    Optional.of(current.path("version").asLong()));
         }
     }
 

@@ -67,7 +67,7 @@ public final class SampleRegions {
         for (String region : layout.regionNames()) {
             api.putIfAbsent("/api/v1/regions/" + region, JSON.valueToTree(Map.of("zones", List.of(ZONE))));
         }
-        api.put("/api/v1/clusters/gateways", gatewaysDeclaration(), Optional.empty());
+        api.put("/api/v1/clusters/gateways" + ControlApiClient.MOVE_NODES, gatewaysDeclaration(), Optional.empty());
         for (String region : layout.regionNames()) {
             api.put("/api/v1/hosts/" + Layout.hostName(region), hostDeclaration(region), Optional.empty());
         }

@@ -5,6 +5,7 @@ import dev.holdfast.api.NodeDeclaration;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -91,6 +93,24 @@ public record ClusterChangePlan(
                 changed,
                 assumedSynchronized,
                 List.copyOf(unmatched.values()));
+    }
+
+    /** Returns the state of the cluster immediately after the plan is applied. */
+    ClusterSnapshot applyTo(ClusterSnapshot current) {
+        Map<NodeId, Node> nodes = new TreeMap<>();
+        current.nodes().forEach(node -> nodes.put(node.id(), node));
+        removed.forEach(node -> nodes.remove(node.id()));
+        added.forEach(node -> nodes.put(node.id(), node));
+        changed.forEach(node -> nodes.put(node.after().id(), node.after()));
+        assumedSynchronized.forEach(node -> nodes.put(node.id(), node));
+        return new ClusterSnapshot(
+                new Cluster(current.cluster().id(), settings, current.cluster().version()),
+                List.copyOf(nodes.values()),
+                current.health(),
+                current.primary(),
+                current.spares(),
+                current.traffic(),
+                current.off());
     }
 
     public boolean isNoOp() {

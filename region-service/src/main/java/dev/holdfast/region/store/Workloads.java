@@ -8,6 +8,7 @@ import static dev.holdfast.region.store.RegionResources.SCALE;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Queries the resources of an application, and enforces the constraints between hosts and instances. */
@@ -50,6 +52,18 @@ public final class Workloads {
         return view.resources(RegionResources.INSTANCE).stream()
                 .filter(instance -> instance.application().equals(application))
                 .toList();
+    }
+
+    /** Returns the number of instances and pods that should be running, ordered by region. Omits regions with none. */
+    public static Map<RegionId, Integer> runningInstancesByRegion(StateView view, ClusterId application) {
+        Map<RegionId, Integer> counts = new TreeMap<>();
+        instancesOf(view, application).stream()
+                .filter(instance -> instance.state() == Instance.State.RUNNING)
+                .forEach(instance -> counts.merge(instance.region(), 1, Integer::sum));
+        podSetsOf(view, application).stream()
+                .filter(pods -> pods.replicas() > 0)
+                .forEach(pods -> counts.merge(pods.region(), pods.replicas(), Integer::sum));
+        return counts;
     }
 
     /** Returns the application's pod sets, ordered by region and release. */

@@ -25,7 +25,10 @@ import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.BackupValidator;
 import dev.holdfast.region.declaration.ClusterChangePlan;
 import dev.holdfast.region.declaration.ClusterChangePlan.NodeChange;
+import dev.holdfast.region.declaration.ClusterRemovals;
+import dev.holdfast.region.declaration.ClusterRemovals.Outage;
 import dev.holdfast.region.declaration.ClusterValidator;
+import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.declaration.ExistingResources;
 import dev.holdfast.region.declaration.HealthCheckValidator;
 import dev.holdfast.region.declaration.HookSecretResolver;
@@ -38,6 +41,8 @@ import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.Workloads;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,9 +84,20 @@ final class ClusterService {
                 cluster.version());
     }
 
+    /**
+     * The destructive changes that a request allows.
+     *
+     * @param forceReason the reason for cutting off clients; present only if the caller is authorized to force this
+     */
+    record Overrides(Optional<String> forceReason, Confirmation confirmation) {}
+
     /** Creates or replaces a cluster. A masked secret in the declaration refers to the stored one. */
     ResponseEntity<?> declare(
-            StateChange change, Preconditions preconditions, ClusterId id, ClusterDeclaration submitted) {
+            StateChange change,
+            Preconditions preconditions,
+            ClusterId id,
+            ClusterDeclaration submitted,
+            Overrides overrides) {
         Optional<Cluster> existing = change.cluster(id);
         preconditions.require("cluster " + id, existing.map(Cluster::version));
         Violations violations = documents.validate(submitted);
@@ -101,15 +117,46 @@ final class ClusterService {
         rejectDynamicNodes(dynamicNodes, declared, violations);
         violations.throwIfAny();
         ClusterChangePlan plan = ClusterChangePlan.of(id, declared, before, dynamicNodes);
+        Map<String, Object> overridden =
+                before.map(snapshot -> checkRemovals(snapshot, plan, overrides)).orElse(Map.of());
         if (!plan.isNoOp()) {
+            Map<String, Object> details = new LinkedHashMap<>(describer.eventDetails(id, plan));
+            details.putAll(overridden);
             change.record(JournalEntry.of(
                             EventType.CLUSTER_DECLARED, Caller.current().name(), describer.eventMessage(id, plan))
                     .about(id)
-                    .with(describer.eventDetails(id, plan)));
+                    .with(details));
             applyPlan(change, id, plan, existing.map(Cluster::version).orElse(Revision.NONE));
         }
         Cluster stored = require(change, id);
         return ResourceResponses.createdOrUpdated(existing, toView(change, stored), stored.version());
+    }
+
+    /**
+     * Returns the event details that record which protections the request overrides.
+     *
+     * @throws ProblemException if the plan needs an override that the request lacks
+     */
+    private static Map<String, Object> checkRemovals(
+            ClusterSnapshot before, ClusterChangePlan plan, Overrides overrides) {
+        List<Outage> outages = ClusterRemovals.outages(before, plan);
+        List<String> losses = ClusterRemovals.backupLosses(before, plan.settings());
+        Violations violations = new Violations();
+        if (overrides.forceReason().isEmpty()) {
+            outages.forEach(outage -> outage.reject(violations));
+        }
+        overrides.confirmation().check(before.cluster().id(), losses, violations);
+        violations.throwIfAny();
+
+        Map<String, Object> details = new LinkedHashMap<>();
+        if (!outages.isEmpty()) {
+            details.put("forced", outages.stream().map(Outage::effect).collect(Collectors.joining("; ")));
+            details.put("reason", overrides.forceReason().orElseThrow());
+        }
+        if (!losses.isEmpty()) {
+            details.put("confirmed", String.join("; ", losses));
+        }
+        return details;
     }
 
     private static ClusterDeclaration resolveSecrets(
@@ -134,19 +181,31 @@ final class ClusterService {
                 postgresql, HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));
     }
 
-    ResponseEntity<?> patch(StateChange change, Preconditions preconditions, ClusterId id, JsonNode patch) {
+    ResponseEntity<?> patch(
+            StateChange change, Preconditions preconditions, ClusterId id, JsonNode patch, Overrides overrides) {
         List<Node> nodes = change.nodesOf(id);
         ClusterDeclaration declaration =
                 toDeclaration(require(change, id), declaredNodes(nodes, dynamicNodeIds(change, id, nodes)));
-        return declare(change, preconditions, id, documents.applyPatch(declaration, patch, ClusterDeclaration.class));
+        return declare(
+                change,
+                preconditions,
+                id,
+                documents.applyPatch(declaration, patch, ClusterDeclaration.class),
+                overrides);
     }
 
-    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id) {
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id, Confirmation confirmation) {
         Cluster cluster = require(change, id);
         preconditions.require("cluster " + id, Optional.of(cluster.version()));
         SafetyRuleService.requireUnreferenced(
                 change, control -> control.cluster().equals(Optional.of(id)));
-        List<Node> nodes = change.nodesOf(id);
+        ClusterSnapshot snapshot = change.clusterSnapshot(cluster);
+        List<String> effects = new ArrayList<>(ClusterRemovals.deletionEffects(snapshot));
+        Workloads.runningInstancesByRegion(change, id)
+                .forEach((region, count) ->
+                        effects.add("stops %d instances of application %s in region %s".formatted(count, id, region)));
+        confirmation.require(id, effects);
+        List<Node> nodes = snapshot.nodes();
         String message = "Cluster " + id + " and its " + nodes.size() + " nodes were deleted";
         change.record(
                 JournalEntry.of(EventType.CLUSTER_DELETED, Caller.current().name(), message)

@@ -14,9 +14,11 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -42,6 +44,13 @@ import tools.jackson.databind.JsonNode;
 @RequestMapping("/api/v1/clusters")
 @Tag(name = "Clusters")
 class ClustersController {
+
+    private static final String FORCE_DESCRIPTION = """
+            Proceeds even if a cluster in service loses all serving nodes, all routes, a listener or its published \
+            names. Requires the `admin` scope and a reason.""";
+    private static final String CONFIRM_DESCRIPTION = """
+            The cluster ID. Required to remove or replace the backup repository of a database, or to reset its \
+            retention to the default.""";
 
     private final ClusterStateStore store;
     private final WriteExecutor writes;
@@ -84,8 +93,8 @@ class ClustersController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(mediaType = YAML, schema = @Schema(implementation = ClusterDeclaration.class)),
-                @Content(mediaType = JSON, schema = @Schema(implementation = ClusterDeclaration.class))
+                @Content(mediaType = JSON, schema = @Schema(implementation = ClusterDeclaration.class)),
+                @Content(mediaType = YAML, schema = @Schema(implementation = ClusterDeclaration.class))
             })
     @ApiResponse(
             responseCode = "200",
@@ -96,11 +105,18 @@ class ClustersController {
             description = "The new cluster",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
     ResponseEntity<?> declare(
-            @PathVariable ClusterId id, @RequestBody ClusterDeclaration declaration, WriteRequest request) {
+            @PathVariable ClusterId id,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = NodesController.REASON_DESCRIPTION) @RequestParam Optional<String> reason,
+            @Parameter(description = CONFIRM_DESCRIPTION) @RequestParam Optional<ClusterId> confirm,
+            @RequestBody ClusterDeclaration declaration,
+            WriteRequest request) {
+        var overrides =
+                new ClusterService.Overrides(NodesController.authorizeForce(force, reason), new Confirmation(confirm));
         return writes.execute(
                 request,
                 Optional.of(declaration),
-                change -> service.declare(change, request.preconditions(), id, declaration));
+                change -> service.declare(change, request.preconditions(), id, declaration, overrides));
     }
 
     @PatchMapping(
@@ -116,15 +132,36 @@ class ClustersController {
             responseCode = "200",
             description = "The updated cluster",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
-    ResponseEntity<?> patch(@PathVariable ClusterId id, @RequestBody JsonNode patch, WriteRequest request) {
+    ResponseEntity<?> patch(
+            @PathVariable ClusterId id,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = NodesController.REASON_DESCRIPTION) @RequestParam Optional<String> reason,
+            @Parameter(description = CONFIRM_DESCRIPTION) @RequestParam Optional<ClusterId> confirm,
+            @RequestBody JsonNode patch,
+            WriteRequest request) {
+        var overrides =
+                new ClusterService.Overrides(NodesController.authorizeForce(force, reason), new Confirmation(confirm));
         return writes.execute(
-                request, Optional.of(patch), change -> service.patch(change, request.preconditions(), id, patch));
+                request,
+                Optional.of(patch),
+                change -> service.patch(change, request.preconditions(), id, patch, overrides));
     }
 
     @DeleteMapping("/{id}")
-    @Operation(operationId = "deleteCluster", summary = "Delete a cluster", description = "Also deletes its nodes.")
+    @Operation(operationId = "deleteCluster", summary = "Delete a cluster", description = """
+            Also deletes its nodes and its application. Data directories and backups are kept.""")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
-    ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
-        return writes.execute(request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
+    ResponseEntity<?> delete(
+            @PathVariable ClusterId id,
+            @Parameter(
+                            description =
+                                    "The cluster ID. Required if it has a primary, instances or nodes that have joined.")
+                    @RequestParam
+                    Optional<ClusterId> confirm,
+            WriteRequest request) {
+        return writes.execute(
+                request,
+                Optional.empty(),
+                change -> service.delete(change, request.preconditions(), id, new Confirmation(confirm)));
     }
 }

@@ -59,7 +59,7 @@ class NodesController {
     private static final String FORCE_DESCRIPTION =
             "Proceeds even for the last serving node. Requires the `admin` scope and a reason.";
 
-    private static final String REASON_DESCRIPTION = "Reason, required with `force`.";
+    static final String REASON_DESCRIPTION = "Reason, required with `force`.";
 
     private final ClusterStateStore store;
     private final WriteExecutor writes;
@@ -205,7 +205,7 @@ class NodesController {
     }
 
     /** Authorizes a forced change and returns its reason, or empty if {@code force} is false. */
-    private static Optional<String> authorizeForce(boolean force, Optional<String> reason) {
+    static Optional<String> authorizeForce(boolean force, Optional<String> reason) {
         if (!force) {
             return Optional.empty();
         }

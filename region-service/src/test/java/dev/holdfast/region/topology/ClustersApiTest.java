@@ -166,7 +166,8 @@ class ClustersApiTest extends ApiTest {
         markSynchronized("web-x1", 0);
         setVerdict("web-x1", HealthStatus.HEALTHY, 3);
 
-        MvcTestResult declared = expectSuccess(put(PATH, "{\"synchronization\": {\"path\": \"/sync\"}}"));
+        MvcTestResult declared =
+                expectSuccess(put(PATH, "{\"routes\": [{}], \"synchronization\": {\"path\": \"/sync\"}}"));
 
         assertThat(declared)
                 .bodyJson()

@@ -102,7 +102,7 @@ class PostgresClustersApiTest extends ApiTest {
         MvcTestResult rejected = expectProblem(delete("/api/v1/nodes/pg-2"), 409, "cluster-not-ready", null);
         assertThat(body(rejected)).contains("postgresql.failover.synchronousStandbys");
 
-        expectSuccess(delete(PATH));
+        expectSuccess(delete(PATH + "?confirm=orders"));
     }
 
     @Test

@@ -31,7 +31,7 @@ class PublicationApiTest extends ApiTest {
                     "zone": "example.org.", "primary": "orders.example.org.", "ttl": "5s"}}}}""");
         assertThat(lastEvent().entry().message()).contains("publish");
 
-        expectSuccess(patch(PATH, "{\"publish\": null}"));
+        expectSuccess(patch(PATH + "?force=true&reason=moved", "{\"publish\": null}"));
         assertThat(get(PATH)).bodyJson().doesNotHavePath("$.declaration.publish");
     }
 

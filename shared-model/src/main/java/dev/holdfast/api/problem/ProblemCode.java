@@ -45,6 +45,8 @@ public enum ProblemCode implements ProblemType {
     SAFETY_RULE_VIOLATED(409, "The change violates a safety rule"),
     REFERENCED_BY_SAFETY_RULE(409, "A safety rule references one of the resource's routing controls"),
     LAST_HEALTHY_NODE(409, "No other node of the cluster could take the traffic"),
+    LAST_ROUTE(409, "Clients could no longer reach the cluster"),
+    CONFIRMATION_REQUIRED(409, "The request is destructive and must be confirmed"),
     CLUSTER_NOT_READY(409, "The cluster is not ready for this action"),
     FAILOVER_REJECTED(409, "The state of the primary and its standbys does not allow this action"),
     STALE_COMMAND(409, "A command with a higher fencing token has been accepted"),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,5 +92,30 @@ class OpenApiDocumentTest {
         document.write("three", SERVICE.replace("/nodes", "/members"));
 
         assertThatThrownBy(() -> document.check("one", SERVICE)).hasMessageContaining("duplicate");
+    }
+
+    @Test
+    void mergePatchesRequireNothingAndAcceptNullEverywhere() {
+        JsonNode api = OpenApiDocument.YAML.readTree(Path.of("../docs/openapi.yaml"));
+        List<JsonNode> bodies = api.path("paths").findValues("application/merge-patch+json");
+
+        assertThat(bodies).hasSizeGreaterThanOrEqualTo(3);
+        bodies.forEach(body -> assertPatchSchema(api, body.at("/schema/$ref").asString()));
+    }
+
+    private static void assertPatchSchema(JsonNode api, String reference) {
+        JsonNode schema = api.requiredAt(reference.substring(1));
+        assertThat(schema.has("required")).as(reference).isFalse();
+        schema.path("properties").forEachEntry((name, property) -> {
+            assertThat(property.has("default"))
+                    .as("default of %s/%s", reference, name)
+                    .isFalse();
+            assertThat(List.of(
+                            property.at("/type/1").asString(""),
+                            property.at("/oneOf/1/type").asString("")))
+                    .as("type of %s/%s", reference, name)
+                    .contains("null");
+            property.at("/oneOf/0/$ref").asOptional().ifPresent(nested -> assertPatchSchema(api, nested.asString()));
+        });
     }
 }

@@ -28,6 +28,8 @@ final class ServiceDocument {
     /** The name of a type argument is appended to that of its generic type, with a capital first letter. */
     private static final Pattern QUALIFIED_NAME = Pattern.compile("[dD]ev\\.holdfast\\.[\\w.$]+");
 
+    private static final String MERGE_PATCH = "application/merge-patch+json";
+
     private static final Set<String> SHARED_PARAMETERS =
             Set.of("If-Match", "If-None-Match", "Idempotency-Key", "dryRun");
 
@@ -139,6 +141,9 @@ final class ServiceDocument {
 
     private void describeBody(ObjectNode body, JsonNode example) {
         JsonNode value = example.path("body");
+        if (body.path("content").path(MERGE_PATCH).path("schema") instanceof ObjectNode schema) {
+            schema.put("$ref", definePatch(schema.path("$ref").asString()));
+        }
         body.path("content")
                 .forEachEntry((type, content) -> ((ObjectNode) content)
                         .set(
@@ -151,6 +156,43 @@ final class ServiceDocument {
                             examples.path("setup").required(name.asString()).asString())
                     .collect(Collectors.joining("\n"));
             body.put("description", "On the quickstart, send these requests once first:\n\n```\n" + requests + "\n```");
+        }
+    }
+
+    /**
+     * Adds the schema of a merge patch (RFC 7396) of a component, and returns its reference. Nothing is required and
+     * everything is nullable. Otherwise, generated clients send an empty array for each array that was not set.
+     */
+    private String definePatch(String reference) {
+        String pointer = reference.substring(1).replaceFirst("(Declaration)?$", "Patch");
+        if (document.at(pointer).isMissingNode()) {
+            ObjectNode patch = document.withObject(pointer);
+            patch.setAll(
+                    (ObjectNode) document.requiredAt(reference.substring(1)).deepCopy());
+            patch.remove("required");
+            patch.path("properties").forEach(property -> makePatchable((ObjectNode) property));
+        }
+        return "#" + pointer;
+    }
+
+    /** A patch replaces an array whole, so its items keep their schema. */
+    private void makePatchable(ObjectNode schema) {
+        schema.remove("default");
+        if (schema.has("$ref")) {
+            ArrayNode alternatives = schema.putArray("oneOf");
+            alternatives
+                    .addObject()
+                    .put("$ref", definePatch(schema.remove("$ref").asString()));
+            alternatives.addObject().put("type", "null");
+            return;
+        }
+        String type = schema.required("type").asString();
+        schema.putArray("type").add(type).add("null");
+        if (schema.path("enum") instanceof ArrayNode values) {
+            values.addNull();
+        }
+        if (schema.path("additionalProperties") instanceof ObjectNode values) {
+            makePatchable(values);
         }
     }
 

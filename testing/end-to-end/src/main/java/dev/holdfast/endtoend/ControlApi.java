@@ -79,6 +79,11 @@ public final class ControlApi {
         requireSuccess(send("DELETE", path, Optional.empty()));
     }
 
+    /** Deletes a resource even if it is in use. */
+    public void deleteConfirmed(String path) throws IOException, InterruptedException {
+        delete(path + "?force=true&reason=cleanup&confirm=" + path.substring(path.lastIndexOf('/') + 1));
+    }
+
     /** Waits until the operation has ended, asserts that it succeeded, and returns it. */
     JsonNode awaitSuccess(JsonNode operation, Duration timeout) {
         String path = "/api/v1/operations/" + operation.path("id").asString();

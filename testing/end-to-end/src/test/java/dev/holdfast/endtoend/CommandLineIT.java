@@ -78,7 +78,9 @@ class CommandLineIT {
                 .filter(each -> each.endsWith(" created"))
                 .toList()
                 .reversed()) {
-            quickstart.control().delete("/api/v1/" + line.replace("/", "s/").replace(" created", ""));
+            quickstart
+                    .control()
+                    .deleteConfirmed("/api/v1/" + line.replace("/", "s/").replace(" created", ""));
         }
     }
 

@@ -61,9 +61,9 @@ class DeploymentIT {
 
     @AfterEach
     void cleanUp() throws Exception {
-        control.delete(SHOP);
+        control.deleteConfirmed(SHOP);
         await("all instances have terminated").atMost(TIMEOUT).until(this::hasNoInstances);
-        control.delete("/api/v1/clusters/shop");
+        control.deleteConfirmed("/api/v1/clusters/shop");
         control.delete("/api/v1/hosts/host-1");
         control.delete("/api/v1/hosts/host-2");
         hosts.close();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -227,6 +228,28 @@ class HelmValuesIT {
                         "http://region/api/v1/clusters/web",
                         "http://failover/api/v1/dr-plans/lost",
                         "http://health/api/v1/alert-rules/NODE_DOWN");
+    }
+
+    @Test
+    void forcesOnlyTheConfirmedClusters(@TempDir Path directory) throws Exception {
+        for (String name : List.of("clusters.web", "clusters.web-2", "regions.web-2")) {
+            Files.writeString(directory.resolve(name + ".yaml"), "{}");
+        }
+        Files.writeString(directory.resolve("token"), "token");
+        Files.writeString(directory.resolve("curl"), """
+            #!/bin/sh
+            for argument; do case $argument in http:*confirm=*) echo "$argument" >>"$WORK/urls" ;; esac; done
+            printf ' 200'
+            """);
+
+        new Shell(Map.of("WORK", directory.toString(), "CONFIRM_REMOVALS", "db web-2"))
+                .run("chmod +x \"$WORK/curl\" && PATH=\"$WORK:$PATH\" deploy/images/holdfast-declare"
+                        + " http://region \"$WORK/token\" \"$WORK\"");
+
+        assertThat(Files.readAllLines(directory.resolve("urls")))
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .startsWith("http://region/api/v1/clusters/web-2?force=true&reason=")
+                .endsWith("&confirm=web-2");
     }
 
     @Test

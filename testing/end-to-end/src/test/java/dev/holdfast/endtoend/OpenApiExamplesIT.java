@@ -60,7 +60,7 @@ class OpenApiExamplesIT {
     @AfterEach
     void deleteCreatedResources() throws IOException, InterruptedException {
         for (String path : created) {
-            quickstart.control().delete(path.contains("/hosts/") ? path + "?force=true&reason=cleanup" : path);
+            quickstart.control().deleteConfirmed(path);
         }
     }
 

@@ -99,9 +99,7 @@ class SecretsIT {
     void deleteCreatedResources() throws IOException, InterruptedException {
         receiver.stop(0);
         for (String path : created) {
-            quickstart
-                    .control()
-                    .delete("/api/v1/" + path + (path.startsWith("hosts/") ? "?force=true&reason=cleanup" : ""));
+            quickstart.control().deleteConfirmed("/api/v1/" + path);
         }
     }
 

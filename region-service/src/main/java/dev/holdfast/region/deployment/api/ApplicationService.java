@@ -15,6 +15,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.Application;
@@ -26,8 +27,10 @@ import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -59,7 +62,40 @@ final class ApplicationService {
                 application.version());
     }
 
+    /** Creates or replaces an application. Dropping a region that has instances, or all instances, must be confirmed. */
     ResponseEntity<?> declare(
+            StateChange change,
+            Preconditions preconditions,
+            ClusterId id,
+            ApplicationSettings declared,
+            Confirmation confirmation) {
+        Optional<ApplicationSettings> before =
+                change.resource(RegionResources.APPLICATION, id).map(Application::settings);
+        ResponseEntity<?> response = save(change, preconditions, id, declared);
+        // After validation, so that nobody confirms an invalid declaration. A rejection rolls the transaction back.
+        boolean stopsAll = runsNothing(declared)
+                && before.filter(ApplicationService::runsNothing).isEmpty();
+        Predicate<RegionId> isDropped = region -> !declared.regions().containsKey(region)
+                && before.filter(settings -> settings.regions().containsKey(region))
+                        .isPresent();
+        confirmation.require(id, describeStops(change, id, region -> stopsAll || isDropped.test(region)));
+        return response;
+    }
+
+    private static boolean runsNothing(ApplicationSettings settings) {
+        return settings.regions().values().stream()
+                .allMatch(
+                        regional -> regional.nodes() == 0 && regional.scaling().isEmpty());
+    }
+
+    private static List<String> describeStops(StateView view, ClusterId id, Predicate<RegionId> isStopped) {
+        return Workloads.runningInstancesByRegion(view, id).entrySet().stream()
+                .filter(running -> isStopped.test(running.getKey()))
+                .map(running -> "stops %d instances in region %s".formatted(running.getValue(), running.getKey()))
+                .toList();
+    }
+
+    private ResponseEntity<?> save(
             StateChange change, Preconditions preconditions, ClusterId id, ApplicationSettings declared) {
         Optional<Application> existing = change.resource(RegionResources.APPLICATION, id);
         preconditions.require("application " + id, existing.map(Application::version));
@@ -107,7 +143,7 @@ final class ApplicationService {
         preconditions.require("application " + id, Optional.of(application.version()));
         documents.validate(scale).throwIfAny();
         if (!scaleOf(application, region).equals(scale)) {
-            declare(change, preconditions, id, application.settings().withMinimumNodes(region, scale.nodes()));
+            save(change, preconditions, id, application.settings().withMinimumNodes(region, scale.nodes()));
         }
         return ResponseEntity.ok()
                 .eTag(VersionTag.of(require(change, id).version()))
@@ -150,9 +186,10 @@ final class ApplicationService {
         return change.put(RegionResources.APPLICATION, after);
     }
 
-    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id) {
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id, Confirmation confirmation) {
         Application application = require(change, id);
         preconditions.require("application " + id, Optional.of(application.version()));
+        confirmation.require(id, describeStops(change, id, _ -> true));
         int instances = Workloads.instancesOf(change, id).size();
         String message = "Application " + id + " was deleted; stopping its " + instances + " instances";
         change.record(

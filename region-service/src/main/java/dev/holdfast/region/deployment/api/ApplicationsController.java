@@ -13,12 +13,14 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSettings;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.RegionResources;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -112,11 +114,18 @@ class ApplicationsController {
             description = "The new application",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
     ResponseEntity<?> declare(
-            @PathVariable ClusterId id, @RequestBody ApplicationSettings declaration, WriteRequest request) {
+            @PathVariable ClusterId id,
+            @Parameter(
+                            description =
+                                    "The application ID. Required to remove a region that has instances, or to stop all instances.")
+                    @RequestParam
+                    Optional<ClusterId> confirm,
+            @RequestBody ApplicationSettings declaration,
+            WriteRequest request) {
         return writes.execute(
                 request,
                 Optional.of(declaration),
-                change -> service.declare(change, request.preconditions(), id, declaration));
+                change -> service.declare(change, request.preconditions(), id, declaration, new Confirmation(confirm)));
     }
 
     @GetMapping("/{id}/regions/{region}/scale")
@@ -161,7 +170,14 @@ class ApplicationsController {
             summary = "Delete an application",
             description = "Stops its instances. The cluster is not deleted.")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
-    ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
-        return writes.execute(request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
+    ResponseEntity<?> delete(
+            @PathVariable ClusterId id,
+            @Parameter(description = "The application ID. Required if it has instances.") @RequestParam
+                    Optional<ClusterId> confirm,
+            WriteRequest request) {
+        return writes.execute(
+                request,
+                Optional.empty(),
+                change -> service.delete(change, request.preconditions(), id, new Confirmation(confirm)));
     }
 }

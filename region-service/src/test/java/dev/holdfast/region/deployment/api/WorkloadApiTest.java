@@ -231,6 +231,33 @@ class WorkloadApiTest extends ApiTest {
     }
 
     @Test
+    void stoppingAllInstancesOfARegionNeedsConfirmation() {
+        String path = "/api/v1/applications/shop";
+        String elsewhere = APPLICATION.replace("eu", "us");
+        declareAll();
+        expectSuccess(put("/api/v1/regions/us", EU));
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
+            return Workloads.putInstances(change, List.of(INSTANCE));
+        });
+        Revision before = revision();
+
+        for (var request : List.of(
+                put(path, elsewhere),
+                put(path, APPLICATION.replace('2', '0')),
+                delete(path),
+                delete("/api/v1/clusters/shop"))) {
+            assertThat(body(expectProblem(request, 409, "confirmation-required", "confirm")))
+                    .contains("stops 1 instances", "in region eu");
+        }
+
+        assertThat(revision()).isEqualTo(before);
+        expectSuccess(put(path, APPLICATION.replace('2', '1')));
+        expectSuccess(put(path + "?confirm=shop", elsewhere));
+        expectSuccess(delete(path + "?confirm=shop"));
+    }
+
+    @Test
     void forceDeletesLostHostWithItsInstances() {
         expectSuccess(put("/api/v1/hosts/box", HOST));
         Instance stored = store.change(change -> {
