@@ -5897,7 +5897,7 @@ paths:
       tags:
       - "Restores"
       summary: "Restore a cluster"
-      description: "Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data keeps serving until recovery has reached the target, and requires `confirm` except in a dry run. Requires the `admin` scope."
+      description: "Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data keeps serving until recovery has reached the target, and requires `confirm` except in a dry run or with `pauseBeforeCutover`. Requires the `admin` scope."
       operationId: "startRestore"
       parameters:
       - $ref: "#/components/parameters/If-Match"
@@ -5948,7 +5948,7 @@ paths:
       tags:
       - "Restores"
       summary: "Get a restore"
-      description: "Includes the progress of recovery. Cancel a restore like any other operation."
+      description: "Includes the progress of recovery, and the address of the read-only copy while it awaits approval. Cancel a restore like any other operation, which also discards the copy."
       operationId: "getRestore"
       parameters:
       - name: "id"
@@ -5973,6 +5973,63 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/restores/{id}/approve:
+    post:
+      tags:
+      - "Restores"
+      summary: "Approve a paused restore"
+      description: "Stops the read-only server and installs its copy. A restore in place requires `confirm` except in a dry run. A rejected request leaves the restore waiting. Requires the `admin` scope."
+      operationId: "approveRestore"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the restore starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreApprovalRequest"
+            example:
+              confirm: "db"
+        description: "On the quickstart, send these requests once first:\n\n```\nPOST /api/v1/restores {\"cluster\": \"db\", \"pauseBeforeCutover\": true}\n```"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-not-waiting, confirmation-required, operation-in-progress or cluster-not-ready"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "failover-service"
@@ -14218,6 +14275,14 @@ components:
           - "string"
           - "null"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
+    RestoreApprovalRequest:
+      type: "object"
+      properties:
+        confirm:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Must name the restore's cluster if existing data is replaced. Not required in a dry run."
     RestoreRequest:
       type: "object"
       properties:
@@ -14243,7 +14308,10 @@ components:
           type: "string"
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Must repeat `cluster` if existing data is replaced. Not required in a dry run."
+          description: "Must repeat `cluster` if existing data is replaced. Not required in a dry run or a paused restore."
+        pauseBeforeCutover:
+          type: "boolean"
+          description: "Whether the recovered copy is served read-only until the restore is approved or canceled, for at most 24 hours. Defaults to `false`."
       required:
       - "cluster"
     RestoreView:
@@ -14258,6 +14326,34 @@ components:
         progress:
           $ref: "#/components/schemas/JobProgress"
           description: "Progress of the running job. Absent if its agent reports none."
+        awaitingApproval:
+          type: "boolean"
+          description: "Whether the restore has paused before its cutover."
+        approvalDeadline:
+          type: "string"
+          format: "date-time"
+          description: "Time at which the restore fails and its copy is deleted. Absent unless it awaits approval."
+        preview:
+          $ref: "#/components/schemas/RestoreViewPreview"
+          description: "Read-only server on the recovered copy. Absent unless the restore awaits approval, and while the server is restarting or its agent is unreachable."
+    RestoreViewPreview:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that has the copy."
+        host:
+          type: "string"
+          description: "Host of the node's address."
+        port:
+          type: "integer"
+          format: "int32"
+          description: "Port of the server. It can change when the server restarts."
+        uri:
+          type: "string"
+          description: "Connection URI for the database `postgres`. The node's `pg_hba.conf` and TLS settings apply. Roles and passwords are those of the restored data, except for the agent's superuser."
     RestoreViewRestorePlan:
       type: "object"
       properties:

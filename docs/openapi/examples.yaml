@@ -19,6 +19,7 @@ setup:
     {"id": "pool-1", "region": "local", "zone": "a", "address": "127.0.0.1:8081"},
     {"id": "pool-2", "region": "local", "zone": "b", "address": "127.0.0.1:8082", "spare": true}]}
   restart: 'POST /api/v1/clusters/pool/rolling-restart?force=true {"nodes": ["pool-1"], "reason": "Kernel update"}'
+  restore: 'POST /api/v1/restores {"cluster": "db", "pauseBeforeCutover": true}'
   plan: >-
     PUT /api/v1/dr-plans/move-primary {"objectives": {"rto": "1m", "rpo": "0s"},
     "steps": [{"id": "promote", "switchover": {"cluster": "db"}}]}
@@ -124,6 +125,9 @@ operations:
   # Without confirm, the example is accepted only as a dry run.
   startRestore:
     body: {cluster: db, target: {}}
+  approveRestore:
+    setup: [restore]
+    body: {confirm: db}
 
   pauseSpareActivation:
     setup: [pool]

@@ -1390,6 +1390,9 @@ RestartHook:
     Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to
     none.
 
+RestoreApprovalRequest:
+  confirm: Must name the restore's cluster if existing data is replaced. Not required in a dry run.
+
 RestoreRequest:
   cluster: Cluster that receives the data.
   source: >-
@@ -1397,12 +1400,28 @@ RestoreRequest:
     `cluster`. Defaults to `cluster`.
   target: Point to restore. Defaults to the end of the archive.
   node: Node that restores the data and becomes the primary. Defaults to a standby in the primary's region.
-  confirm: Must repeat `cluster` if existing data is replaced. Not required in a dry run.
+  confirm: Must repeat `cluster` if existing data is replaced. Not required in a dry run or a paused restore.
+  pauseBeforeCutover: >-
+    Whether the recovered copy is served read-only until the restore is approved or canceled, for at most 24 hours.
+    Defaults to `false`.
 
 RestoreView:
   operation: Operation that carries out the restore.
   plan: Backup and WAL that it needs. Only in the response that starts it, including a dry run.
   progress: Progress of the running job. Absent if its agent reports none.
+  awaitingApproval: Whether the restore has paused before its cutover.
+  approvalDeadline: Time at which the restore fails and its copy is deleted. Absent unless it awaits approval.
+  preview: >-
+    Read-only server on the recovered copy. Absent unless the restore awaits approval, and while the server is
+    restarting or its agent is unreachable.
+
+RestoreViewPreview:
+  node: Node that has the copy.
+  host: Host of the node's address.
+  port: Port of the server. It can change when the server restarts.
+  uri: >-
+    Connection URI for the database `postgres`. The node's `pg_hba.conf` and TLS settings apply. Roles and passwords are
+    those of the restored data, except for the agent's superuser.
 
 RestoreViewRestorePlan:
   repository: Path or URL of the repository.

@@ -22,6 +22,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.StepGraph;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.OperationSubject;
 import java.util.Comparator;
@@ -162,7 +163,11 @@ public final class BackupOperations {
     }
 
     public static <T> T parameters(StepGraph graph, Class<T> type) {
-        return MAPPER.convertValue(graph.operation().parameters(), type);
+        return parameters(graph.operation(), type);
+    }
+
+    public static <T> T parameters(Operation operation, Class<T> type) {
+        return MAPPER.convertValue(operation.parameters(), type);
     }
 
     private static OperationDefinition define(

@@ -21,7 +21,12 @@ final class BackupRestores implements Restores {
         return RestoreOperations.define(
                 view,
                 new RestoreRequest(
-                        restore.cluster(), restore.source(), restore.target(), restore.node(), restore.confirm()));
+                        restore.cluster(),
+                        restore.source(),
+                        restore.target(),
+                        restore.node(),
+                        restore.confirm(),
+                        Optional.empty()));
     }
 
     @Override

@@ -96,6 +96,16 @@ public final class JobClient {
                         + (unreachable.isEmpty() ? "." : ", except perhaps on the unreachable " + unreachable + "."));
     }
 
+    /** Returns the port on which the job's staged data is served; empty if it is not or the agent is unreachable. */
+    public Optional<Integer> previewPort(Node node, UUID job) {
+        try {
+            return agentOf(node).preview(job).port();
+        } catch (RestClientException e) {
+            log.debug("Cannot get the preview of job {} from {}", job, node.id(), e);
+            return Optional.empty();
+        }
+    }
+
     /** Returns the progress of the operation's running job; empty if there is none or its agent is unreachable. */
     public Optional<JobProgress> progress(Operation operation, List<Node> nodes) {
         Set<UUID> jobs = operation.steps().stream()

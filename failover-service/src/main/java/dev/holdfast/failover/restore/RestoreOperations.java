@@ -53,14 +53,7 @@ public final class RestoreOperations {
         BackupOperations.requireConsistent(request.target());
         sourceLocation(view, cluster, request.sourceCluster());
         Optional<PrimaryRecord> record = cluster.primary().map(ClusterPrimary::record);
-        boolean confirmed = request.confirm().equals(Optional.of(id));
-        if (!confirmed && (record.isPresent() || request.confirm().isPresent())) {
-            throw ProblemException.ofField(
-                    ProblemCode.CONFIRMATION_REQUIRED,
-                    "confirm",
-                    "must be \"" + id + "\", because the restore replaces all data of this cluster and discards every"
-                            + " change after the target");
-        }
+        boolean confirmed = checkConfirmation(id, request.confirm(), record.isPresent() && !request.pauses());
         if (record.isEmpty()
                 && cluster.cluster().settings().postgresql().orElseThrow().bootstrap()
                         != PostgresSettings.Bootstrap.RESTORE) {
@@ -76,7 +69,9 @@ public final class RestoreOperations {
                 node,
                 record.isPresent(),
                 confirmed,
-                record.map(known -> known.primaryState().highestTimeline()).orElse(0),
+                record.map(known -> known.primaryState().highestTimeline()
+                                + (request.pauses() ? RestoreApproval.SPARE_TIMELINES : 0))
+                        .orElse(0),
                 record.filter(RestoreCutover::isSuspended).isEmpty());
         List<String> kinds = record.isPresent()
                 ? List.of(ARCHIVE_WAL, RECOVER, ARCHIVE_LAST_WAL, SUSPEND, FENCE, INSTALL, ADOPT, AWAIT_STANDBYS)
@@ -88,13 +83,36 @@ public final class RestoreOperations {
                             ? BackupOperations.step(kind, Optional.empty())
                             : BackupOperations.step(
                                     kind, Optional.empty(), steps.getLast().id()));
+            if (kind.equals(RECOVER) && request.pauses()) {
+                steps.addAll(PreviewSteps.after(RECOVER));
+            }
         }
         return new OperationDefinition(
                 BackupOperations.RESTORE,
                 OperationSubject.of(id, Optional.empty()),
-                OperationSpec.locks(id),
+                locks(id, !request.pauses()),
                 BackupOperations.toParameters(parameters),
                 steps);
+    }
+
+    /** Returns whether {@code confirm} names the cluster, or throws if it is wrong, or missing although required. */
+    static boolean checkConfirmation(ClusterId id, Optional<ClusterId> confirm, boolean required) {
+        boolean confirmed = confirm.equals(Optional.of(id));
+        if (!confirmed && (required || confirm.isPresent())) {
+            throw ProblemException.ofField(
+                    ProblemCode.CONFIRMATION_REQUIRED,
+                    "confirm",
+                    "must be \"" + id + "\", because the restore replaces all data of this cluster and discards every"
+                            + " change after the target");
+        }
+        return confirmed;
+    }
+
+    /** A restore that may not cut over yet excludes only other restores, so switchovers and maintenance continue. */
+    static List<String> locks(ClusterId cluster, boolean mayCutOver) {
+        List<String> locks = new ArrayList<>(mayCutOver ? OperationSpec.locks(cluster) : List.of());
+        locks.add("restores/" + cluster);
+        return locks;
     }
 
     /** Returns where the source's backups are, or throws {@code backups-not-configured}. */

@@ -9,7 +9,7 @@ import dev.holdfast.model.id.NodeId;
  *
  * @param inPlace whether the cluster had a primary when the restore started
  * @param confirmed whether existing data may be replaced
- * @param reservedTimeline the highest timeline ID that the cluster may have used by then
+ * @param reservedTimeline the highest timeline ID that the cluster may have used before the cutover
  * @param resumable whether the old primary can resume if the restore stops before it replaces data; false after an
  *     earlier restore has failed beyond that point
  */

@@ -18,16 +18,23 @@ import java.util.Optional;
  * @param target default: the end of the archive
  * @param node restores the data and becomes the primary; default: a standby in the primary's region
  * @param confirm must repeat {@code cluster} if existing data is replaced
+ * @param pauseBeforeCutover whether the recovered copy is served read-only until an operator approves the cutover. The
+ *     approval then carries {@code confirm}
  */
 public record RestoreRequest(
         @NotNull ClusterId cluster,
         Optional<ClusterId> source,
         @Valid RecoveryTarget target,
         Optional<NodeId> node,
-        Optional<ClusterId> confirm) {
+        Optional<ClusterId> confirm,
+        Optional<Boolean> pauseBeforeCutover) {
 
     public RestoreRequest {
         target = requireNonNullElse(target, RecoveryTarget.LATEST);
+    }
+
+    boolean pauses() {
+        return pauseBeforeCutover.orElse(false);
     }
 
     ClusterId sourceCluster() {

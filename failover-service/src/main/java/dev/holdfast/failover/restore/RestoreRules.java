@@ -2,6 +2,7 @@ package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.job.PolledStep;
@@ -19,7 +20,6 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -74,6 +74,24 @@ final class RestoreRules implements OperationRules<StepCall> {
                                 LONG_TIMEOUT,
                                 this::recover)
                         .withCompensation(undo(DISCARD));
+            case PreviewSteps.OPEN ->
+                onNode(
+                        step,
+                        "Starting a read-only server on the copy.",
+                        CUTOVER_TIMEOUT,
+                        node -> preview(node).open());
+            case PreviewSteps.AWAIT_APPROVAL ->
+                PreviewSteps.approval(onNode(
+                        step,
+                        "Inspect the read-only copy on " + parameters.node() + ", and approve or discard the restore.",
+                        RestoreApproval.TIMEOUT,
+                        node -> preview(node).keepOpen()));
+            case PreviewSteps.CLOSE ->
+                onNode(
+                        step,
+                        "Stopping the read-only server.",
+                        CUTOVER_TIMEOUT,
+                        node -> preview(node).close(step));
             case RestoreOperations.CHECK_NODES ->
                 onNode(
                         step,
@@ -122,11 +140,7 @@ final class RestoreRules implements OperationRules<StepCall> {
                                 _ -> awaitStandbys())
                         .withOptional(true);
             case DISCARD ->
-                onNode(
-                                step,
-                                "Deleting the restored data.",
-                                CUTOVER_TIMEOUT,
-                                node -> clients.jobs().cancel(List.of(node), recoveryJob()))
+                onNode(step, "Deleting the restored data.", CUTOVER_TIMEOUT, this::discard)
                         .withOptional(true);
             case RESUME ->
                 PolledStep.of(
@@ -161,6 +175,15 @@ final class RestoreRules implements OperationRules<StepCall> {
         if (hasSucceeded(parameters.inPlace() ? RestoreOperations.ADOPT : RestoreOperations.INSTALL)) {
             return "The restored data is in service, because it had already replaced the old data.";
         }
+        String leftover = graph.step(DISCARD)
+                .filter(step -> step.state() != StepState.SUCCEEDED)
+                .map(step -> " The recovered copy may remain in DATA.restore on " + parameters.node()
+                        + " until the next restore on that node. " + step.detail())
+                .orElse("");
+        return describeOldData() + leftover;
+    }
+
+    private String describeOldData() {
         return hasInstallStarted() || !parameters.resumable()
                 ? "The cluster stays down until a restore succeeds. Each node still has its old data, in its data"
                         + " directory or next to it."
@@ -197,9 +220,7 @@ final class RestoreRules implements OperationRules<StepCall> {
     private Optional<StepResult> recover(Node node) {
         Cluster declared = cluster.orElseThrow().cluster();
         Optional<BackupLocation> own = BackupOperations.location(declared);
-        Optional<BackupLocation> location = source.map(ClusterSnapshot::cluster)
-                .flatMap(BackupOperations::location)
-                .or(() -> own.map(found -> found.ofCluster(parameters.source())));
+        Optional<BackupLocation> location = sourceLocation();
         if (location.isEmpty()) {
             return PolledStep.failed("postgresql.backup was removed during the restore.");
         }
@@ -209,6 +230,27 @@ final class RestoreRules implements OperationRules<StepCall> {
                 own,
                 declared.settings().postgresql().orElseThrow().parameters());
         return JobClient.toResult(node, clients.jobs().run(node, recoveryJob(), location.get(), action, LONG_TIMEOUT));
+    }
+
+    private Optional<BackupLocation> sourceLocation() {
+        return source.map(ClusterSnapshot::cluster)
+                .flatMap(BackupOperations::location)
+                .or(() -> cluster.map(ClusterSnapshot::cluster)
+                        .flatMap(BackupOperations::location)
+                        .map(own -> own.ofCluster(parameters.source())));
+    }
+
+    private PreviewSteps preview(Node node) {
+        return new PreviewSteps(
+                clients.jobs(), graph.operation(), cluster.orElseThrow().cluster(), node, sourceLocation());
+    }
+
+    /** Succeeds only when the agent has confirmed the deletion, and waits for an agent that is restarting. */
+    private Optional<StepResult> discard(Node node) {
+        JobStatus status = clients.jobs().agentOf(node).cancelJob(recoveryJob());
+        return status.state() == JobStatus.State.CANCELED
+                ? PolledStep.succeeded("Deleted the recovered copy.")
+                : JobClient.toResult(node, status);
     }
 
     private Optional<StepResult> awaitStandbys() {

@@ -22,8 +22,11 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -33,6 +36,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -50,7 +55,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Starts and lists restores. */
+/** Starts, approves and lists restores. */
 @RestController
 @RequestMapping(path = RestoresController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Restores")
@@ -65,24 +70,34 @@ class RestoresController {
 
     private static final long UNREPORTED_WAL_BYTES = 256L << 20;
 
+    /** The approval of a paused restore. {@code confirm} must name the cluster if existing data is replaced. */
+    @Schema(name = "RestoreApprovalRequest")
+    record ApprovalRequest(Optional<ClusterId> confirm) {}
+
     private final ClusterStateStore store;
     private final ClusterAgentClient survey;
     private final JobClient jobs;
     private final OperationStarter operations;
+    private final WriteExecutor writes;
 
     RestoresController(
-            ClusterStateStore store, ClusterAgentClient survey, JobClient jobs, OperationStarter operations) {
+            ClusterStateStore store,
+            ClusterAgentClient survey,
+            JobClient jobs,
+            OperationStarter operations,
+            WriteExecutor writes) {
         this.store = store;
         this.survey = survey;
         this.jobs = jobs;
         this.operations = operations;
+        this.writes = writes;
     }
 
     @PostMapping
     @Operation(operationId = "startRestore", summary = "Restore a cluster", description = """
             Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data \
-            keeps serving until recovery has reached the target, and requires `confirm` except in a dry run. Requires \
-            the `admin` scope.""")
+            keeps serving until recovery has reached the target, and requires `confirm` except in a dry run or with \
+            `pauseBeforeCutover`. Requires the `admin` scope.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = RestoreView.class)))
     @ApiResponse(
             responseCode = "409",
@@ -93,7 +108,12 @@ class RestoresController {
     ResponseEntity<?> restore(@Valid @RequestBody RestoreRequest body, WriteRequest write) {
         RestoreRequest request = write.dryRun()
                 ? new RestoreRequest(
-                        body.cluster(), body.source(), body.target(), body.node(), Optional.of(body.cluster()))
+                        body.cluster(),
+                        body.source(),
+                        body.target(),
+                        body.node(),
+                        Optional.of(body.cluster()),
+                        body.pauseBeforeCutover())
                 : body;
         Supplier<RestoreView.RestorePlan> plan = OperationStarter.checkInAdvance(() -> plan(request));
         return operations.start(
@@ -122,7 +142,8 @@ class RestoresController {
             throw ProblemException.ofField(
                     NOT_RECOVERABLE, "target.time", "must be in the past (got " + time + ", now " + input.now() + ")");
         });
-        requireAgents(input.nodes());
+        // A copy can be inspected while other nodes are down. The approval checks them.
+        requireAgents(request.pauses() ? List.of(input.node()) : input.nodes());
         try {
             RecoveryPlanner planner = new RecoveryPlanner(jobs.catalog(List.of(input.node()), input.location()));
             boolean willBeArchived = input.sourcePrimary()
@@ -176,17 +197,71 @@ class RestoresController {
 
     @GetMapping("/{id}")
     @Operation(operationId = "getRestore", summary = "Get a restore", description = """
-            Includes the progress of recovery. Cancel a restore like any other operation.""")
+            Includes the progress of recovery, and the address of the read-only copy while it awaits approval. Cancel \
+            a restore like any other operation, which also discards the copy.""")
     RestoreView restore(@PathVariable OperationId id) {
-        var operation = store.read(view -> view.operation(id))
-                .filter(found -> found.type().equals(BackupOperations.RESTORE))
-                .orElseThrow(() ->
-                        new ProblemException(ProblemCode.OPERATION_NOT_FOUND, "Restore " + id + " does not exist."));
+        var operation = store.read(view -> requireRestore(view, id));
         List<Node> nodes = store
                 .read(view -> view.nodesOf(operation.subject().cluster().orElseThrow()))
                 .stream()
                 .filter(node -> node.id().value().equals(operation.parameters().get("node")))
                 .toList();
-        return new RestoreView(OperationView.of(operation), Optional.empty(), jobs.progress(operation, nodes));
+        Optional<Instant> deadline = RestoreApproval.deadline(operation);
+        if (deadline.isEmpty()) {
+            return new RestoreView(OperationView.of(operation), Optional.empty(), jobs.progress(operation, nodes));
+        }
+        Optional<RestoreView.Preview> preview = nodes.stream()
+                .findFirst()
+                .flatMap(node -> jobs.previewPort(node, PreviewSteps.recoveryJob(operation))
+                        .map(port -> RestoreView.Preview.of(node, port)));
+        return new RestoreView(
+                OperationView.of(operation), Optional.empty(), Optional.empty(), true, deadline, preview);
+    }
+
+    @PostMapping("/{id}/approve")
+    @Operation(operationId = "approveRestore", summary = "Approve a paused restore", description = """
+            Stops the read-only server and installs its copy. A restore in place requires `confirm` except in a dry \
+            run. A rejected request leaves the restore waiting. Requires the `admin` scope.""")
+    @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = RestoreView.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "operation-not-waiting, confirmation-required, operation-in-progress or cluster-not-ready",
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
+    ResponseEntity<?> approve(
+            @PathVariable OperationId id,
+            @Valid @RequestBody(required = false) @Nullable ApprovalRequest body,
+            WriteRequest write) {
+        ApprovalRequest request = body == null ? new ApprovalRequest(Optional.empty()) : body;
+        Optional<ClusterId> confirm = write.dryRun()
+                ? store.read(view -> requireRestore(view, id)).subject().cluster()
+                : request.confirm();
+        Supplier<List<Node>> responding = OperationStarter.checkInAdvance(() -> {
+            List<Node> nodes = store.read(view -> RestoreApproval.check(view, requireRestore(view, id), confirm))
+                    .nodes();
+            requireAgents(nodes);
+            return nodes;
+        });
+        String caller = Caller.current().name();
+        return writes.execute(write, Optional.of(request), change -> {
+            var restore = requireRestore(change, id);
+            write.preconditions().require("restore " + id, Optional.of(restore.version()));
+            var _ = responding.get();
+            RestoreView view = new RestoreView(
+                    OperationView.of(RestoreApproval.approve(change, restore, confirm, caller)),
+                    Optional.empty(),
+                    Optional.empty());
+            return write.dryRun()
+                    ? ResponseEntity.ok(view)
+                    : ResponseEntity.accepted()
+                            .location(URI.create(PATH + "/" + id))
+                            .body(view);
+        });
+    }
+
+    private static dev.holdfast.platform.store.operation.Operation requireRestore(StateView view, OperationId id) {
+        return view.operation(id)
+                .filter(found -> found.type().equals(BackupOperations.RESTORE))
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.OPERATION_NOT_FOUND, "Restore " + id + " does not exist."));
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.api.backup.PreviewStatus;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupIntegrity;
@@ -92,6 +93,9 @@ final class FakeBackupAgent implements BackupAgentApi {
     /** The timeline of the recovered data, by job. */
     final Map<UUID, Integer> staged = new ConcurrentHashMap<>();
 
+    /** The staged jobs whose data is served. */
+    final Set<UUID> previews = ConcurrentHashMap.newKeySet();
+
     volatile Optional<BackupLocation> archive = Optional.empty();
 
     FakeBackupAgent(FakeAgent agent, Repository repository) {
@@ -146,6 +150,10 @@ final class FakeBackupAgent implements BackupAgentApi {
             return new JobStatus(id, JobStatus.State.RUNNING, "Copying", Optional.of(40), Optional.empty());
         }
         boolean fails = repository.failing.contains(action.getClass());
+        if (!fails && action instanceof JobAction.OpenPreview open) {
+            previews.add(open.restore());
+            return JobStatus.of(id, JobStatus.State.RUNNING, "Serving");
+        }
         if (action instanceof JobAction.VerifyBackup) {
             return verify(id, fails ? List.of("File base/1/1259 is damaged.") : List.of());
         }
@@ -161,6 +169,8 @@ final class FakeBackupAgent implements BackupAgentApi {
         if (action instanceof JobAction.ReleaseSnapshot(var name)) {
             repository.backups.replaceAll(
                     backup -> backup.withSnapshot(backup.snapshot().filter(other -> !other.equals(name))));
+        } else if (action instanceof JobAction.ClosePreview close) {
+            previews.remove(close.restore());
         } else if (action instanceof JobAction.StageRestore restore) {
             staged.put(id, Math.max(1, restore.reservedTimeline()) + 1);
         }
@@ -196,6 +206,12 @@ final class FakeBackupAgent implements BackupAgentApi {
         staged.remove(id);
         statuses.put(id, canceled);
         return canceled;
+    }
+
+    @Override
+    public PreviewStatus preview(UUID id) {
+        agent.requireReachable();
+        return new PreviewStatus(Optional.of(5433).filter(_ -> previews.contains(id) && staged.containsKey(id)));
     }
 
     @Override

@@ -27,13 +27,20 @@ class BackupConfiguration {
     }
 
     @Bean
+    RestorePreview restorePreview(PostgresEngine engine, BackupToolSettings settings) {
+        return new RestorePreview(engine, settings.previewPort());
+    }
+
+    @Bean
     BackupJobs backupJobs(
             CommandExecutor executor,
             PostgresEngine engine,
             Repositories repositories,
             WalArchive archive,
+            RestorePreview preview,
             InstantSource clock) {
         return new BackupJobs(
-                new BackupTasks(executor.record().cluster(), engine, repositories, archive, clock), RESPONSE_WAIT);
+                new BackupTasks(executor.record().cluster(), engine, repositories, archive, preview, clock),
+                RESPONSE_WAIT);
     }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.api.backup.PreviewStatus;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.backup.BackupCatalog;
@@ -38,12 +39,19 @@ class BackupController {
     private final Repositories repositories;
     private final WalArchive archive;
     private final BackupJobs jobs;
+    private final RestorePreview preview;
 
-    BackupController(PostgresEngine engine, Repositories repositories, WalArchive archive, BackupJobs jobs) {
+    BackupController(
+            PostgresEngine engine,
+            Repositories repositories,
+            WalArchive archive,
+            BackupJobs jobs,
+            RestorePreview preview) {
         this.settings = engine.localServer().settings();
         this.repositories = repositories;
         this.archive = archive;
         this.jobs = jobs;
+        this.preview = preview;
     }
 
     @PutMapping("/archive")
@@ -94,6 +102,14 @@ class BackupController {
     @Operation(summary = "Cancel a job", description = "Also discards its staged data. Repeat the request to poll.")
     JobStatus cancelJob(@PathVariable UUID id) throws InterruptedException {
         return jobs.cancel(id);
+    }
+
+    @GetMapping("/jobs/{id}/preview")
+    @Operation(
+            summary = "Get the preview of a restore",
+            description = "Returns the port of the read-only server on the data that the job has staged.")
+    PreviewStatus preview(@PathVariable UUID id) {
+        return new PreviewStatus(preview.port(id));
     }
 
     @GetMapping("/jobs")

@@ -65,6 +65,7 @@ final class BackupTasks implements JobRunner {
     private final StagedRestore staged;
     private final Repositories repositories;
     private final WalArchive archive;
+    private final RestorePreview preview;
     private final InstantSource clock;
 
     BackupTasks(
@@ -72,6 +73,7 @@ final class BackupTasks implements JobRunner {
             PostgresEngine engine,
             Repositories repositories,
             WalArchive archive,
+            RestorePreview preview,
             InstantSource clock) {
         this.cluster = cluster;
         this.local = engine.localServer();
@@ -79,6 +81,7 @@ final class BackupTasks implements JobRunner {
         this.staged = engine.stagedRestore();
         this.repositories = repositories;
         this.archive = archive;
+        this.preview = preview;
         this.clock = clock;
     }
 
@@ -94,6 +97,10 @@ final class BackupTasks implements JobRunner {
             case JobAction.ArchiveWal _ ->
                 succeeded(id, "Archived WAL up to segment " + archiveCurrentSegment(location) + ".");
             case JobAction.StageRestore restore -> succeeded(id, stage(id, location, repository, restore, progress));
+            case JobAction.OpenPreview(var restore, var parameters) ->
+                succeeded(id, preview.serve(restore, copyParameters(parameters), parameters, progress));
+            case JobAction.ClosePreview(var restore, var parameters) ->
+                succeeded(id, preview.close(restore, copyParameters(parameters)));
             case JobAction.VerifyBackup verify -> verify(id, location, repository, verify, progress);
         };
     }
@@ -105,15 +112,17 @@ final class BackupTasks implements JobRunner {
     @Override
     public void discard(UUID id) throws PostgresException, InterruptedException {
         if (staged.isStaged(id)) {
-            server(staged.directory()).discard();
+            preview.discard();
         }
     }
 
     @Override
     public void cleanUp() throws PostgresException, InterruptedException {
         scratchServer().discard();
-        if (!staged.isComplete()) {
-            server(staged.directory()).discard();
+        if (staged.isIncomplete()) {
+            preview.discard();
+        } else {
+            preview.stop();
         }
     }
 
@@ -223,6 +232,7 @@ final class BackupTasks implements JobRunner {
                 Map.of("archive_mode", "on", LIBRARIES, preloadLibraries(request.parameters()));
         int reserved =
                 Math.max(request.reservedTimeline(), catalog.timelineIds().last());
+        preview.discard();
         IsolatedServer server = server(staged.directory());
         try (server) {
             Recovery recovery = new Recovery(local, binaries, repository, server, progress);
@@ -356,6 +366,10 @@ final class BackupTasks implements JobRunner {
         } catch (UnrecoverableTargetException e) {
             throw new PostgresException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private Map<String, String> copyParameters(Map<String, String> declared) throws PostgresException {
+        return Map.of(LIBRARIES, preloadLibraries(declared));
     }
 
     /** Extensions may need their libraries to replay WAL and to read their tables. */

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class Recovery {
 
     /** The node's own server shares the disk, and must not run out of space. */
-    private static final long RESERVED_BYTES = 256L << 20;
+    static final long RESERVED_BYTES = 256L << 20;
 
     /** PostgreSQL 18.6 rejects the suffix Z at startup, although {@code ALTER SYSTEM} accepts it. */
     private static final DateTimeFormatter TARGET_TIME = DateTimeFormatter.ofPattern(

@@ -63,7 +63,7 @@ public final class RequiredScope {
         if (path.startsWith("/api/v1/host/")) {
             return Optional.of(Scope.HOST_CONTROL);
         }
-        if (path.equals("/api/v1/restores")) {
+        if (path.equals("/api/v1/restores") || path.startsWith("/api/v1/restores/")) {
             return Optional.of(Scope.ADMIN);
         }
         if (method.equals("POST")

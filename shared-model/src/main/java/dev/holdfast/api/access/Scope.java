@@ -51,6 +51,7 @@ public enum Scope {
             "DELETE /api/v1/agent/archive",
             "POST /api/v1/agent/catalog",
             "GET /api/v1/agent/jobs",
+            "GET /api/v1/agent/jobs/*/preview",
             "PUT /api/v1/agent/jobs/*",
             "DELETE /api/v1/agent/jobs/*"),
     /** Calls from region-service to a host agent. */

@@ -41,6 +41,10 @@ public interface BackupAgentApi {
     @DeleteExchange("/jobs/{id}")
     JobStatus cancelJob(@PathVariable UUID id);
 
+    /** Returns the state of the read-only server on the data that the job has staged. */
+    @GetExchange("/jobs/{id}/preview")
+    PreviewStatus preview(@PathVariable UUID id);
+
     /** Returns the running jobs. */
     @GetExchange("/jobs")
     List<JobStatus> runningJobs();

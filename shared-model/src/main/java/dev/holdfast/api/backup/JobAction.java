@@ -12,6 +12,7 @@ import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** What a job does. No job changes the node's data directory or role. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "job")
@@ -21,7 +22,9 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = JobAction.ReleaseSnapshot.class, name = "RELEASE_SNAPSHOT"),
     @JsonSubTypes.Type(value = JobAction.ArchiveWal.class, name = "ARCHIVE_WAL"),
     @JsonSubTypes.Type(value = JobAction.VerifyBackup.class, name = "VERIFY_BACKUP"),
-    @JsonSubTypes.Type(value = JobAction.StageRestore.class, name = "STAGE_RESTORE")
+    @JsonSubTypes.Type(value = JobAction.StageRestore.class, name = "STAGE_RESTORE"),
+    @JsonSubTypes.Type(value = JobAction.OpenPreview.class, name = "OPEN_PREVIEW"),
+    @JsonSubTypes.Type(value = JobAction.ClosePreview.class, name = "CLOSE_PREVIEW")
 })
 public sealed interface JobAction {
 
@@ -41,6 +44,18 @@ public sealed interface JobAction {
 
     /** Commits a transaction on the primary and waits until it is archived, so that any earlier time is recoverable. */
     record ArchiveWal() implements JobAction {}
+
+    /**
+     * Serves a staged restore as a read-only hot standby. The job runs until the preview is closed, the restore is
+     * discarded or the job times out.
+     *
+     * @param restore the ID of the job that staged the data
+     * @param parameters the cluster's declared server parameters
+     */
+    record OpenPreview(@NotNull UUID restore, @NotNull Map<String, String> parameters) implements JobAction {}
+
+    /** Ends the preview of a staged restore for good. Succeeds only if the data is unchanged and can be installed. */
+    record ClosePreview(@NotNull UUID restore, @NotNull Map<String, String> parameters) implements JobAction {}
 
     /** Restores into a scratch instance, checks it, deletes it, and marks the backup as verified. */
     record VerifyBackup(

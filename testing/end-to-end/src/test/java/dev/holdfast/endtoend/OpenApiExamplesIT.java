@@ -37,6 +37,7 @@ class OpenApiExamplesIT {
 
     private final RunningQuickstart quickstart;
     private final Deque<String> created = new ArrayDeque<>();
+    private final List<String> restores = new ArrayList<>();
 
     OpenApiExamplesIT(RunningQuickstart quickstart) {
         this.quickstart = quickstart;
@@ -59,6 +60,11 @@ class OpenApiExamplesIT {
 
     @AfterEach
     void deleteCreatedResources() throws IOException, InterruptedException {
+        for (String path : restores) {
+            assertAccepted("POST", path + "/cancel", "application/json", "");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> quickstart.control().get(path).hasNonNull("endedAt"));
+        }
         for (String path : created) {
             quickstart.control().deleteConfirmed(path);
         }
@@ -118,6 +124,10 @@ class OpenApiExamplesIT {
             String path = request.group(2).replace("{id}", id);
             String response = assertAccepted(request.group(1), path, "application/json", request.group(3));
             id = JSON.readTree(response).path("id").asString();
+            if (path.equals("/api/v1/restores")) {
+                id = JSON.readTree(response).at("/operation/id").asString();
+                restores.add("/api/v1/operations/" + id);
+            }
             if (request.group(1).equals("PUT")) {
                 created.push(path);
             }

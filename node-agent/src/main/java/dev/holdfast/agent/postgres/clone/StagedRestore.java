@@ -10,6 +10,7 @@ import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -49,9 +50,14 @@ public final class StagedRestore {
         return hasMarker(stagedData(), id);
     }
 
-    /** Returns whether the directory holds a completed restore of any ID. */
-    public boolean isComplete() {
-        return Files.exists(stagedData().resolve(MARKER));
+    /** Returns whether the directory is known to hold no completed restore; false if that cannot be determined. */
+    public boolean isIncomplete() {
+        return Files.notExists(stagedData().resolve(MARKER));
+    }
+
+    /** Returns the file that exists while the staged data is set up for a preview, and so must not be installed. */
+    public Path previewMarker() {
+        return directory().resolve("preview-open");
     }
 
     public boolean isInstalled(UUID id) throws PostgresException {
@@ -82,6 +88,9 @@ public final class StagedRestore {
         Path copy = swap.stagingDirectory();
         try {
             if (isStaged(id)) {
+                if (!Files.notExists(previewMarker())) {
+                    throw new PostgresException("The preview of the restored data has not been closed");
+                }
                 swap.discardStaging();
                 DurableFile.rename(stagedData(), copy);
             } else if (!hasMarker(copy, id)) {
@@ -135,7 +144,9 @@ public final class StagedRestore {
     private boolean hasMarker(Path data, UUID id) throws PostgresException {
         Path file = data.resolve(MARKER);
         try {
-            return Files.exists(file) && Files.readString(file).equals(markerContent(id));
+            return Files.readString(file).equals(markerContent(id));
+        } catch (NoSuchFileException e) {
+            return false;
         } catch (IOException e) {
             throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
         }

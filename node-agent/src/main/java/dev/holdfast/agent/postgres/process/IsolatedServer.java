@@ -86,14 +86,19 @@ public final class IsolatedServer implements AutoCloseable {
 
     /** Kills any server on this directory, including one that an earlier agent process started, and deletes it. */
     public void discard() throws PostgresException, InterruptedException {
-        close();
-        if (!poller.pollUntil(KILL_TIMEOUT, () -> PostgresProcesses.list(data()).isEmpty())) {
-            throw new PostgresException("Cannot kill the PostgreSQL processes in " + data());
-        }
+        kill();
         try {
             FileTree.delete(directory);
         } catch (IOException e) {
             throw new PostgresException("Cannot delete " + directory + ": " + e, e);
+        }
+    }
+
+    /** Kills any server on this directory, and waits until all its processes have exited. The files are kept. */
+    public void kill() throws PostgresException, InterruptedException {
+        close();
+        if (!poller.pollUntil(KILL_TIMEOUT, () -> PostgresProcesses.list(data()).isEmpty())) {
+            throw new PostgresException("Cannot kill the PostgreSQL processes in " + data());
         }
     }
 
@@ -107,8 +112,8 @@ public final class IsolatedServer implements AutoCloseable {
                         ? "max_replication_slots"
                         : "max_active_replication_origins",
                 "1000");
-        all.put("hba_file", directory.resolve("pg_hba.conf").toString());
-        all.put("ident_file", directory.resolve("pg_ident.conf").toString());
+        all.putIfAbsent("hba_file", directory.resolve("pg_hba.conf").toString());
+        all.putIfAbsent("ident_file", directory.resolve("pg_ident.conf").toString());
         all.forEach((name, value) -> content.append(name + " = " + ManagedSettings.quote(value) + "\n"));
         DurableFile.write(directory.resolve("postgresql.conf"), content.toString());
         DurableFile.write(
@@ -124,12 +129,19 @@ public final class IsolatedServer implements AutoCloseable {
      * @return a client with the agent's credentials
      */
     public PostgresClient start(Monitor monitor) throws PostgresException, InterruptedException {
-        Process started;
         int port;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = socket.getLocalPort();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot find a free port: " + e.getMessage(), e);
+        }
+        return start(port, monitor);
+    }
+
+    /** Like {@link #start(Monitor)}, on the given port. A hot standby is ready once it accepts connections. */
+    public PostgresClient start(int port, Monitor monitor) throws PostgresException, InterruptedException {
+        Process started;
         try {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                port = socket.getLocalPort();
-            }
             started = PostgresBinaries.processBuilder(command(List.of(), "-p", Integer.toString(port)))
                     .redirectErrorStream(true)
                     .redirectOutput(logFile().toFile())
@@ -151,6 +163,11 @@ public final class IsolatedServer implements AutoCloseable {
             monitor.check();
         }
         throw new PostgresException(new ServerLog(logFile()).tail(LOG_LINES));
+    }
+
+    /** Returns whether the server that this object started has exited within the timeout. */
+    public boolean awaitExit(Duration timeout) throws InterruptedException {
+        return process.orElseThrow().waitFor(timeout);
     }
 
     /** Shuts the server down cleanly. It must have no sessions. */

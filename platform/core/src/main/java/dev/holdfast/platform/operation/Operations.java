@@ -20,6 +20,12 @@ import java.util.Optional;
  */
 public final class Operations {
 
+    /**
+     * The parameter of a step whose approval needs checks of its own. It holds the API path that approves the step, in
+     * which {@code {id}} stands for the operation's ID.
+     */
+    public static final String APPROVAL_PATH = "approvalPath";
+
     private Operations() {}
 
     /** Returns the oldest operation that holds one of the locks. */
@@ -96,12 +102,28 @@ public final class Operations {
     }
 
     /**
-     * Completes a step that awaits approval, or throws {@code operation-not-waiting}.
+     * Completes a step that awaits approval, or throws {@code operation-not-waiting}, as it does for a step that has an
+     * {@link #APPROVAL_PATH}.
      *
      * @param stepId empty to confirm the only waiting step
      */
     public static Operation confirm(StateChange change, OperationId id, Optional<String> stepId, String operator) {
         Operation operation = require(change, id);
+        for (OperationStep step : operation.steps()) {
+            if (step.awaitingApproval() && step.parameters().get(APPROVAL_PATH) instanceof String path) {
+                throw notAccepted(operation, "confirm. Use POST " + path.replace("{id}", id.toString()));
+            }
+        }
+        return approve(change, operation, stepId, operator);
+    }
+
+    /**
+     * Completes a step that awaits approval, even one that has an {@link #APPROVAL_PATH}, and stores the operation with
+     * any changes that the caller has made.
+     *
+     * @throws ProblemException with {@code operation-not-waiting} unless exactly one such step is waiting
+     */
+    public static Operation approve(StateChange change, Operation operation, Optional<String> stepId, String operator) {
         StepGraph graph = new StepGraph(operation);
         List<OperationStep> waiting = graph.running().stream()
                 .filter(step ->

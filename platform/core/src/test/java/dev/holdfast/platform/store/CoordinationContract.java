@@ -183,6 +183,21 @@ abstract class CoordinationContract extends StoreContractBase {
     }
 
     @Test
+    void operationTakesAnotherLockOnlyIfItIsFree() {
+        Operation shop = putOperation(operation(1, "shop"));
+        Operation cart = putOperation(operation(2, "cart"));
+        List<String> both = List.of(shop.locks().getFirst(), cart.locks().getFirst());
+        Operation extended = shop.redefined(both, shop.parameters());
+
+        assertThatThrownBy(() -> putOperation(extended)).isInstanceOf(IllegalStateException.class);
+
+        putOperation(ended(cart, SOME_TIME));
+        putOperation(extended);
+        assertThat(find(view -> view.operation(shop.id())).map(Operation::locks))
+                .contains(both);
+    }
+
+    @Test
     void listsOperationsOfOneTypeNewestFirst() {
         Operation shop = putOperation(operation(1, "shop"));
         Operation cart = putOperation(operation(2, "cart"));

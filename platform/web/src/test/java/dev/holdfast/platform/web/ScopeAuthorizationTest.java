@@ -50,6 +50,7 @@ class ScopeAuthorizationTest {
             "DELETE /api/v1/agent/archive",
             "POST /api/v1/agent/catalog",
             "GET /api/v1/agent/jobs",
+            "GET /api/v1/agent/jobs/x/preview",
             "PUT /api/v1/agent/jobs/x",
             "DELETE /api/v1/agent/jobs/x");
 
@@ -122,7 +123,7 @@ class ScopeAuthorizationTest {
                         || !(NODE_AGENT.contains(operation) || HOST_AGENT.contains(operation)))
                 .toList();
         List<String> withoutAdmin = forPeople.stream()
-                .filter(operation -> !operation.matches("POST /api/v1/restores|.* /api/v1/snapshots/control-plane"))
+                .filter(operation -> !operation.matches("POST /api/v1/restores.*|.* /api/v1/snapshots/control-plane"))
                 .toList();
         return switch (scope) {
             case READ ->

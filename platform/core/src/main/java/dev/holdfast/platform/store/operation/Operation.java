@@ -52,6 +52,24 @@ public record Operation(
         return copy(finalState, steps, Optional.of(at), Optional.of(finalOutcome), version);
     }
 
+    /** Returns a copy with other locks and parameters. No other unfinished operation may hold one of the locks. */
+    public Operation redefined(List<String> newLocks, Map<String, Object> newParameters) {
+        return new Operation(
+                id,
+                type,
+                subject,
+                newLocks,
+                parent,
+                state,
+                newParameters,
+                steps,
+                startedBy,
+                startedAt,
+                endedAt,
+                outcome,
+                version);
+    }
+
     public Operation withVersion(Revision newVersion) {
         return copy(state, steps, endedAt, outcome, newVersion);
     }

@@ -353,8 +353,10 @@ final class PostgresChange extends PostgresView implements StateChange {
     public Operation put(Operation operation) {
         Optional<Operation> stored = operation(operation.id());
         requireVersion("operation " + operation.id(), stored.map(Operation::version), operation.version());
-        // Changes are serialized, and the locks of an operation never change.
-        if (stored.isEmpty() && activeOperations().stream().anyMatch(other -> operation.holdsAny(other.locks()))) {
+        // Changes are serialized, so no other operation can take a lock after this check.
+        if (!stored.map(Operation::locks).equals(Optional.of(operation.locks()))
+                && activeOperations().stream()
+                        .anyMatch(other -> !other.id().equals(operation.id()) && operation.holdsAny(other.locks()))) {
             throw new IllegalStateException("another operation holds one of the locks " + operation.locks());
         }
         OperationRow row = new OperationRow(operation.withVersion(latest), cipher);
