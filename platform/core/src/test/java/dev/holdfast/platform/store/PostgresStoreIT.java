@@ -14,7 +14,11 @@ import org.junit.jupiter.api.TestInstance;
 class PostgresStoreIT extends ClusterStateStoreContract {
 
     private final PostgresForTests.Database database = PostgresForTests.freshDatabase();
-    private final PostgresStoreFixture opened = PostgresStoreFixture.open(database);
+    private final PostgresStoreFixture opened = open(database);
+
+    PostgresStoreFixture open(PostgresForTests.Database empty) {
+        return PostgresStoreFixture.open(empty);
+    }
 
     @AfterAll
     void close() {

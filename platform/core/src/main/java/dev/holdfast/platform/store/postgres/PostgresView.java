@@ -338,8 +338,15 @@ class PostgresView implements StateView {
         return ids.stream().map(NodeId::value).toArray(String[]::new);
     }
 
+    /** Uses a query, because {@code EntityManager.find} in Hibernate 7.4.13 returns null if the session ends. */
     <R> Optional<R> find(Class<R> type, Object id) {
-        return Optional.ofNullable(tables.entities().find(type, id));
+        return tables
+                .entities()
+                .createQuery("from " + type.getName() + " e where id(e) = :id", type)
+                .setParameter("id", id)
+                .getResultList()
+                .stream()
+                .findFirst();
     }
 
     private static <R> List<R> findLatest(

@@ -39,6 +39,11 @@ final class StoreExceptionTranslator {
         return RETRYABLE.contains(sqlState(findSqlException(failure)));
     }
 
+    /** Returns whether the database or the store raised the failure, as opposed to the caller's own code. */
+    static boolean isStoreFailure(Throwable failure) {
+        return failure instanceof StoreException || findSqlException(failure) != null;
+    }
+
     /** Returns whether the connected server is not, or is no longer, the primary. */
     static boolean isReadOnlyServer(Throwable failure) {
         return READ_ONLY_TRANSACTION.equals(sqlState(findSqlException(failure)));

@@ -165,12 +165,22 @@ final class StoreTransactions {
         return result;
     }
 
-    /** Rolls back and preserves the original failure, because the rollback also fails if the connection is lost. */
+    /**
+     * Rolls back. That fails only if the session has ended, and then the work may have drawn its conclusion, such as
+     * "not found", from a statement that failed.
+     *
+     * @throws StoreUnavailableException if the rollback fails and {@code failure} is such a conclusion
+     */
     private void rollBackAfter(Throwable failure, TransactionStatus transaction) {
         try {
             manager.rollback(transaction);
         } catch (RuntimeException e) {
-            failure.addSuppressed(e);
+            if (failure instanceof Error || StoreExceptionTranslator.isStoreFailure(failure)) {
+                failure.addSuppressed(e);
+                return;
+            }
+            e.addSuppressed(failure);
+            throw new StoreUnavailableException("the connection to the cluster-state store was lost", e);
         }
     }
 
