@@ -112,6 +112,9 @@ final class ChaosBenchmark extends Benchmark {
         long startedAt = System.nanoTime();
         for (ChaosFault fault : round.faults()) {
             fault.inject(installation);
+            if (fault instanceof ChaosFault.FullDisk full && ThreeSites.CLUSTERS.contains(full.process())) {
+                traffic.addWalLoad(full.process(), round.duration());
+            }
         }
         TimeUnit.NANOSECONDS.sleep(round.duration().toNanos());
         Optional<String> stuck = installation.repair();
@@ -125,14 +128,17 @@ final class ChaosBenchmark extends Benchmark {
     private BenchmarkResult summarize(List<CompletedRound> rounds, SiteTraffic.Result result) {
         History sql = result.database().throughGateways();
         MarkdownTable table = new MarkdownTable("Faults", "Duration (s)", "SQL outage (ms)", "Store outage (ms)");
+        int fullDiskOutages = 0;
         for (CompletedRound each : rounds) {
-            table.row(
-                    each.round().faults(),
-                    each.round().duration().toSeconds(),
-                    sql.longestOutage(each.startedAt(), each.endedAt()).toMillis(),
-                    result.store()
-                            .longestOutage(each.startedAt(), each.endedAt())
-                            .toMillis());
+            long sqlOutage = sql.longestOutage(each.startedAt(), each.endedAt()).toMillis();
+            long storeOutage = result.store()
+                    .longestOutage(each.startedAt(), each.endedAt())
+                    .toMillis();
+            table.row(each.round().faults(), each.round().duration().toSeconds(), sqlOutage, storeOutage);
+            if (each.round().faults().stream().allMatch(ChaosFault.FullDisk.class::isInstance)
+                    && Math.max(sqlOutage, storeOutage) >= History.MIN_OUTAGE.toMillis()) {
+                fullDiskOutages++;
+            }
         }
         result.lostRows().stream().limit(3).forEach(write -> System.out.println("lost row: " + write));
         result.lostRevisions().stream().limit(3).forEach(write -> System.out.println("lost revision: " + write));
@@ -150,6 +156,7 @@ final class ChaosBenchmark extends Benchmark {
                         (long) result.lostRows().size() + result.lostRevisions().size())
                 .add("split_brain", result.splitBrain().size())
                 .add("stuck", stuck ? 1 : 0)
+                .add("full_disk_outages", fullDiskOutages)
                 .add("sql_availability", 100 * sql.availability(from, to))
                 .add("store_availability", 100 * result.store().availability(from, to))
                 .add("http_availability", 100 * (1 - result.http().errorRate()));

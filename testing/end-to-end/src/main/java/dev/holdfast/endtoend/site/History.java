@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 public record History(List<Write> writes) {
 
     /** A shorter interval between acknowledgments is latency, not downtime. */
-    private static final Duration MIN_OUTAGE = Duration.ofSeconds(1);
+    public static final Duration MIN_OUTAGE = Duration.ofSeconds(1);
 
     public History {
         writes = List.copyOf(writes);

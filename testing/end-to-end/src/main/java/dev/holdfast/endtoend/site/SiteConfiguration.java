@@ -125,6 +125,9 @@ final class SiteConfiguration {
         settings.put("holdfast.agent.postgres.parameters.unix_socket_directories", "");
         // The default does not fit on a SmallDisk.
         settings.put("holdfast.agent.postgres.parameters.wal_keep_size", "128MB");
+        // Few segments wait for reuse, so a server soon needs space for a new one.
+        settings.put("holdfast.agent.postgres.parameters.min_wal_size", "32MB");
+        settings.put("holdfast.agent.postgres.parameters.max_wal_size", "128MB");
         settings.put("holdfast.agent.postgres.password", secrets.get(Secrets.DATABASE));
         return new Launch(
                 runtime.agentCommand(),

@@ -51,6 +51,11 @@ public final class SiteTraffic implements AutoCloseable {
             INSERT INTO traffic.rows VALUES (?)
             RETURNING host(inet_server_addr()), left(pg_walfile_name(pg_current_wal_insert_lsn()), 8)""";
 
+    /** Writes 1 MiB of WAL, and no table. */
+    private static final String BULK_WAL = "SELECT pg_logical_emit_message(true, 'load', repeat('x', 1048576))";
+
+    private static final Duration BULK_INTERVAL = Duration.ofMillis(100);
+
     private final ThreeSites installation;
     private final Queue<Write> database = new ConcurrentLinkedQueue<>();
     private final Queue<Write> store = new ConcurrentLinkedQueue<>();
@@ -164,6 +169,29 @@ public final class SiteTraffic implements AutoCloseable {
                 // Expected during a fault. The row is not in the history, and the gap counts as downtime.
             }
         }
+    }
+
+    /**
+     * Makes the primary of a cluster write up to 10 MiB of WAL per second in the background. Under the usual load, a
+     * server outlasts a full disk on the WAL segments that it has already allocated.
+     */
+    public void addWalLoad(SiteProcess cluster, Duration duration) {
+        long end = System.nanoTime() + duration.toNanos();
+        String url = SiteConfiguration.jdbcUrl(installation.sites(), cluster.port())
+                + URL_OPTIONS
+                + "&targetServerType=primary";
+        writers.add(executor.submit(() -> {
+            while (end - System.nanoTime() > 0 && continueAfter(RECONNECT_DELAY)) {
+                try (Connection connection = DriverManager.getConnection(url, USER, installation.password());
+                        Statement statement = connection.createStatement()) {
+                    while (end - System.nanoTime() > 0 && continueAfter(BULK_INTERVAL)) {
+                        statement.execute(BULK_WAL);
+                    }
+                } catch (SQLException e) {
+                    // Expected during a fault. The load continues on the next primary.
+                }
+            }
+        }));
     }
 
     static boolean isInRecovery(Connection connection) throws SQLException {

@@ -52,7 +52,7 @@ public final class ThreeSites implements AutoCloseable {
     private static final String DATABASE_PATH = "/api/v1/clusters/db";
     private static final String STORE_PATH = "/api/v1/store";
 
-    static final List<SiteProcess> CLUSTERS = List.of(SiteProcess.STORE, SiteProcess.DATABASE);
+    public static final List<SiteProcess> CLUSTERS = List.of(SiteProcess.STORE, SiteProcess.DATABASE);
 
     private final List<Site> sites = new ArrayList<>();
     private final Map<String, SmallDisk> disks = new HashMap<>();
