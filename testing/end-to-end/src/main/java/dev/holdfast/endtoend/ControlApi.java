@@ -75,8 +75,8 @@ public final class ControlApi {
         requireSuccess(send("PATCH", path, Optional.of(json)));
     }
 
-    public void delete(String path) throws IOException, InterruptedException {
-        requireSuccess(send("DELETE", path, Optional.empty()));
+    public JsonNode delete(String path) throws IOException, InterruptedException {
+        return requireSuccess(send("DELETE", path, Optional.empty()));
     }
 
     /** Deletes a resource even if it is in use. */
@@ -84,17 +84,23 @@ public final class ControlApi {
         delete(path + "?force=true&reason=cleanup&confirm=" + path.substring(path.lastIndexOf('/') + 1));
     }
 
-    /** Waits until the operation has ended, asserts that it succeeded, and returns it. */
-    JsonNode awaitSuccess(JsonNode operation, Duration timeout) {
+    /** Waits until the operation has ended, and returns it. */
+    public JsonNode awaitEnd(JsonNode operation, Duration timeout) {
         String path = "/api/v1/operations/" + operation.path("id").asString();
         JsonNode ended = await(path + " has ended")
                 .atMost(timeout)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(500))
+                .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> get(path), current -> current.hasNonNull("endedAt"));
         System.out.println(
                 ended.path("type").asString() + ": " + ended.path("outcome").asString(""));
+        return ended;
+    }
+
+    /** Waits until the operation has ended, asserts that it succeeded, and returns it. */
+    JsonNode awaitSuccess(JsonNode operation, Duration timeout) {
+        JsonNode ended = awaitEnd(operation, timeout);
         if (!ended.path("state").asString().equals("SUCCEEDED")) {
             throw new AssertionError("The operation did not succeed: " + ended);
         }

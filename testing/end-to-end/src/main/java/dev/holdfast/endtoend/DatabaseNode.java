@@ -32,10 +32,15 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
 
     /** Freezes only the WAL senders. The server keeps committing, but the standbys receive no WAL. */
     public void freezeWalSenders() throws IOException, InterruptedException {
+        signalChildren("walsender", "STOP");
+    }
+
+    /** Sends a signal to the server processes whose title contains {@code role}, such as {@code archiver}. */
+    public void signalChildren(String role, String signal) throws IOException, InterruptedException {
         for (ProcessHandle process : postmaster().orElseThrow().children().toList()) {
             String title = Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
-            if (title.contains("walsender")) {
-                RunningQuickstart.signal("STOP", process.pid());
+            if (title.contains(role)) {
+                RunningQuickstart.signal(signal, process.pid());
             }
         }
     }

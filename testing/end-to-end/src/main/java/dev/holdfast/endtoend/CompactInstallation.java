@@ -11,11 +11,14 @@ import dev.holdfast.quickstart.postgres.EmbeddedStore;
 import dev.holdfast.quickstart.process.LogTail;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
+import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.service.AotCaches;
 import dev.holdfast.quickstart.service.CompactRuntime;
 import dev.holdfast.quickstart.service.Services;
+import dev.holdfast.testing.FreePort;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -33,18 +36,26 @@ import tools.jackson.databind.json.JsonMapper;
  * The store, the services and the three agents of the default quickstart, on loopback. Unlike there, the test chooses
  * PostgreSQL and pgBackRest, and declares the cluster {@code db}. Every installation has its own tokens and passwords.
  */
-final class CompactInstallation implements AutoCloseable {
+public final class CompactInstallation implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
+    private final Path home;
     private final Ports ports;
     private final DataDirectory data;
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
     private final ControlApi control;
+    private final List<ProcessDefinition> processes = new ArrayList<>();
 
     CompactInstallation(Path directory) throws IOException {
+        this(directory, RunningQuickstart.home());
+    }
+
+    /** Creates an installation of the build in the source tree {@code home}. */
+    public CompactInstallation(Path directory, Path home) throws IOException {
+        this.home = home;
         ports = RunningQuickstart.freePorts();
         data = DataDirectory.open(directory);
         secrets =
@@ -54,22 +65,21 @@ final class CompactInstallation implements AutoCloseable {
     }
 
     /** Starts all processes, and declares the cluster with these additional fields in {@code postgresql}. */
-    void start(Path postgresBinDir, Path pgbackrest, Map<String, Object> postgresql) throws Exception {
+    public void start(Path postgresBinDir, Path pgbackrest, Map<String, Object> postgresql) throws Exception {
         EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
         supervisor.start(store.processDefinition());
         supervisor.awaitReady(EmbeddedStore.PROCESS, START_TIMEOUT);
         store.createDatabase();
-        Path home = RunningQuickstart.home();
         AotCaches caches = new AotCaches(home, data, supervisor, System.out::println);
         Layout layout = new Layout(1, true, true);
-        List<ProcessDefinition> processes = new Services(
-                        data, secrets, ports, layout, store.environment(), Http.CLIENT, caches, postgresBinDir)
-                .compactProcesses(CompactRuntime.prepare(home, data, false));
-        for (ProcessDefinition process : processes) {
-            supervisor.start(
+        Services services =
+                new Services(data, secrets, ports, layout, store.environment(), Http.CLIENT, caches, postgresBinDir);
+        for (ProcessDefinition process : services.compactProcesses(CompactRuntime.prepare(home, data, false))) {
+            processes.add(
                     DatabaseNodes.names().contains(process.name())
                             ? withArgument(process, "--holdfast.agent.backup.pgbackrest=" + pgbackrest)
                             : process);
+            supervisor.start(processes.getLast());
         }
         for (ProcessDefinition process : processes) {
             supervisor.awaitReady(process.name(), START_TIMEOUT);
@@ -79,6 +89,44 @@ final class CompactInstallation implements AutoCloseable {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> control.put("/api/v1/regions/local", "{\"zones\": [\"a\"]}"));
         control.put(DatabaseControl.CLUSTER, declaration(postgresql));
+    }
+
+    /**
+     * Starts one more agent, and declares it as the only node of a cluster that waits for a restore.
+     *
+     * @param cluster the ID of the cluster, which is also the name of its node
+     * @return the port of its PostgreSQL server
+     */
+    public int addEmptyCluster(String cluster) throws Exception {
+        int agentPort = FreePort.find();
+        int serverPort = FreePort.find();
+        ProcessDefinition agent = processes.getLast();
+        List<String> command = new ArrayList<>(agent.command());
+        command.addAll(List.of(
+                "--server.port=" + agentPort,
+                "--holdfast.agent.cluster=" + cluster,
+                "--holdfast.agent.node=" + cluster,
+                "--holdfast.agent.state-directory=" + data.subdirectory(cluster).resolve("agent"),
+                "--holdfast.agent.postgres.data-directory=" + node(cluster).data(),
+                "--holdfast.agent.postgres.port=" + serverPort));
+        supervisor.start(new ProcessDefinition(
+                cluster,
+                agentPort,
+                command,
+                agent.environment(),
+                data.logFile(cluster),
+                ReadinessProbe.httpGet(
+                        Http.CLIENT, URI.create("http://127.0.0.1:" + agentPort + "/actuator/health/readiness")),
+                agent.autoRestart(),
+                agent.stopSignal(),
+                agent.stopGrace()));
+        supervisor.awaitReady(cluster, START_TIMEOUT);
+        control.put(
+                "/api/v1/clusters/" + cluster,
+                JSON.writeValueAsString(Map.of(
+                        "postgresql", Map.of("bootstrap", "RESTORE", "failover", Map.of("durability", "ASYNC")),
+                        "nodes", List.of(nodeDeclaration(cluster, serverPort, agentPort)))));
+        return serverPort;
     }
 
     /** An argument overrides the quickstart's settings, which are in the environment. */
@@ -98,48 +146,58 @@ final class CompactInstallation implements AutoCloseable {
     private String declaration(Map<String, Object> postgresql) {
         List<Map<String, String>> nodes = new ArrayList<>();
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
-            nodes.add(Map.of(
-                    "id",
-                    Layout.databaseNode(number),
-                    "region",
-                    "local",
-                    "zone",
-                    "a",
-                    "address",
-                    "127.0.0.1:" + ports.database(number),
-                    "agent",
-                    "127.0.0.1:" + ports.agent(number)));
+            nodes.add(nodeDeclaration(Layout.databaseNode(number), ports.database(number), ports.agent(number)));
         }
         Map<String, Object> settings = new HashMap<>(postgresql);
         settings.put("listeners", Map.of("readWrite", ports.databaseReadWrite()));
         return JSON.writeValueAsString(Map.of("postgresql", settings, "nodes", nodes));
     }
 
-    ControlApi control() {
+    private static Map<String, String> nodeDeclaration(String id, int serverPort, int agentPort) {
+        return Map.of(
+                "id",
+                id,
+                "region",
+                "local",
+                "zone",
+                "a",
+                "address",
+                "127.0.0.1:" + serverPort,
+                "agent",
+                "127.0.0.1:" + agentPort);
+    }
+
+    public ControlApi control() {
         return control;
     }
 
-    DatabaseControl database() {
+    public DatabaseControl database() {
         return new DatabaseControl(control);
     }
 
-    DatabaseNode node(String name) {
+    public DatabaseNode node(String name) {
         return new DatabaseNode(() -> supervisor.pid(name), data.file(name).resolve("data"));
     }
 
     /** Connects to the primary through the gateway. */
-    Connection connect() throws IOException, SQLException {
-        return connect(ports.databaseReadWrite());
+    public Connection connect() throws IOException, SQLException {
+        return connect(readWritePort(), "postgres");
+    }
+
+    /** Returns the gateway's port for connections to the primary. */
+    public int readWritePort() {
+        return ports.databaseReadWrite();
     }
 
     /** Connects directly to a node's server. */
     Connection connect(String node) throws IOException, SQLException {
-        return connect(ports.database(DatabaseNodes.names().indexOf(node) + 1));
+        return connect(ports.database(DatabaseNodes.names().indexOf(node) + 1), "postgres");
     }
 
-    private Connection connect(int port) throws IOException, SQLException {
+    /** Connects to a database as the agents' superuser. */
+    public Connection connect(int port, String database) throws IOException, SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + port + "/postgres?loginTimeout=10&socketTimeout=20",
+                "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?loginTimeout=10&socketTimeout=20",
                 DatabaseNodes.USER,
                 secrets.get(Secrets.DATABASE));
     }
@@ -156,7 +214,7 @@ final class CompactInstallation implements AutoCloseable {
     }
 
     /** Prints the state of the cluster and the ends of the logs. */
-    void printDiagnostics() throws InterruptedException {
+    public void printDiagnostics() throws InterruptedException {
         System.out.println("The files of the failed installation are in " + data.root());
         for (String path : List.of(
                 DatabaseControl.CLUSTER + "/backups",

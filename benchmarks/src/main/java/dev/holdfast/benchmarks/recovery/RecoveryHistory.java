@@ -1,0 +1,333 @@
+package dev.holdfast.benchmarks.recovery;
+
+import static dev.holdfast.benchmarks.recovery.RestoreChecker.TIMEOUT;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.benchmarks.recovery.RepositoryFiles.StoredBackup;
+import dev.holdfast.benchmarks.recovery.RestoreChecker.Window;
+import dev.holdfast.endtoend.CompactInstallation;
+import dev.holdfast.endtoend.ControlApi;
+import dev.holdfast.endtoend.DatabaseNode;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.awaitility.core.ConditionFactory;
+import tools.jackson.databind.JsonNode;
+
+/** Runs the steps of a history on a cluster, and checks the repository and the windows after each. */
+final class RecoveryHistory {
+
+    static final int INITIAL_FULL_BACKUPS = 2;
+
+    private static final String CLUSTER = "/api/v1/clusters/" + RestoreChecker.SOURCE;
+    private static final String SNAPSHOTS = "/api/v1/snapshots";
+
+    /** Within the rows of the table's second page. */
+    private static final long DAMAGE_OFFSET = 8192 + 6000;
+
+    private final CompactInstallation installation;
+    private final ControlApi control;
+    private final RepositoryFiles repository;
+    private final Random random;
+    private final Ledger ledger = new Ledger();
+    private final GoodBackups backups = new GoodBackups();
+    private final NavigableMap<String, Snapshot> snapshots = new TreeMap<>();
+    private final List<String> lostBackups = new ArrayList<>();
+    private final Workload workload;
+    private final RestoreChecker checker;
+    private int fullBackups = INITIAL_FULL_BACKUPS;
+    private int snapshotCount;
+
+    private record Snapshot(String label, Map<String, List<Integer>> tables) {}
+
+    RecoveryHistory(CompactInstallation installation, int copyPort, RepositoryFiles repository, Random random) {
+        this.installation = installation;
+        this.control = installation.control();
+        this.repository = repository;
+        this.random = random;
+        this.workload = new Workload(installation, ledger, random);
+        this.checker = new RestoreChecker(installation, copyPort, ledger, workload, random);
+    }
+
+    /** Waits for the first backup, and creates the tables. */
+    void start() throws Exception {
+        eventually("the first backup is taken")
+                .until(() -> !control.get(CLUSTER + "/backups").path("backups").isEmpty());
+        settle();
+        workload.createTables();
+    }
+
+    void run(HistoryStep step) throws Exception {
+        switch (step) {
+            case WRITE -> workload.write();
+            case CHANGE_SCHEMA -> workload.changeSchema();
+            case SWITCH_WAL -> switchWal();
+            case BACK_UP -> backUp(pick(List.of("FULL", "DIFFERENTIAL", "INCREMENTAL")));
+            case TAKE_SNAPSHOT -> takeSnapshot();
+            case DELETE_SNAPSHOT -> deleteSnapshot();
+            case CHANGE_RETENTION -> changeRetention();
+            case CRASH_PRIMARY, SWITCH_OVER -> replacePrimary(step == HistoryStep.CRASH_PRIMARY);
+            case RESTORE_IN_PLACE -> restoreInPlace();
+            case STALL_ARCHIVER -> stallArchiver();
+            case DAMAGE_PAGE -> backUpDamagedPage();
+            case REMOVE_FILE -> removeFile();
+            case HIDE_BACKUP_INFO -> backUpWithoutBackupInfo();
+            case CHECK_WINDOWS -> checkWindows();
+            case CHECK_SNAPSHOT_AND_LATEST -> checkSnapshotAndLatest();
+        }
+        settle();
+    }
+
+    /** Waits until the cluster is healthy and no backup runs, and then runs the checks that need no restore. */
+    private List<Window> settle() throws IOException, SQLException {
+        installation.database().awaitHealthy(TIMEOUT);
+        ledger.observe(eventually("the primary accepts connections").until(workload::timeline, _ -> true));
+        JsonNode status = eventually("no backup is running")
+                .until(() -> control.get(CLUSTER + "/backups"), current -> !current.hasNonNull("running"));
+        List<StoredBackup> stored = repository.backups();
+        Set<String> segments =
+                repository.segments().stream().map(RepositoryFiles::segmentName).collect(Collectors.toSet());
+        backups.addNew(stored, true);
+        for (String label : backups.removeLost(stored, segments, fullBackups)) {
+            System.out.println("violation: the good backup " + label + " or its WAL was deleted");
+            lostBackups.add(label);
+        }
+        List<Window> windows = Window.of(status);
+        checker.checkWal(windows, segments.stream().map(RepositoryFiles::number).collect(Collectors.toSet()));
+        return windows;
+    }
+
+    private void checkWindows() throws IOException, SQLException, InterruptedException {
+        for (Window window : settle()) {
+            checker.checkSample(window);
+        }
+    }
+
+    private void checkSnapshotAndLatest() throws IOException, InterruptedException {
+        List<Map.Entry<String, Snapshot>> intact = snapshots.entrySet().stream()
+                .filter(snapshot -> backups.contains(snapshot.getValue().label()))
+                .toList();
+        if (!intact.isEmpty()) {
+            Map.Entry<String, Snapshot> snapshot = pick(intact);
+            checker.checkSnapshot(snapshot.getKey(), snapshot.getValue().tables());
+        }
+        checker.checkLatest();
+    }
+
+    private void restoreInPlace() throws IOException, SQLException, InterruptedException {
+        // An earlier target would remove the table whose page is damaged in other steps.
+        List<Window> windows = settle().stream()
+                .filter(window -> ledger.expectedAt(window.timeline(), window.from()).stream()
+                        .noneMatch(Map::isEmpty))
+                .toList();
+        if (!windows.isEmpty()) {
+            checker.restoreInPlace(pick(windows));
+            checkWindows();
+        }
+    }
+
+    private void switchWal() throws IOException, SQLException {
+        workload.query("SELECT pg_switch_wal()");
+    }
+
+    private boolean backUp(String type) {
+        return succeeds(() -> control.post(CLUSTER + "/backups", "{\"type\": \"" + type + "\"}"));
+    }
+
+    private void takeSnapshot() throws IOException, InterruptedException {
+        String name = "snapshot-" + ++snapshotCount;
+        if (succeeds(() -> control.post(SNAPSHOTS, "{\"cluster\": \"db\", \"name\": \"" + name + "\"}"))) {
+            String label = repository.backups().stream()
+                    .filter(backup -> backup.prior().isEmpty())
+                    .toList()
+                    .getLast()
+                    .label();
+            snapshots.put(name, new Snapshot(label, ledger.tables()));
+            backups.markSnapshot(label, true);
+        }
+    }
+
+    private void deleteSnapshot() {
+        Optional.ofNullable(snapshots.pollFirstEntry()).ifPresent(oldest -> {
+            backups.markSnapshot(oldest.getValue().label(), false);
+            succeeds(() -> control.delete(SNAPSHOTS + "/db/" + oldest.getKey()));
+        });
+    }
+
+    private void changeRetention() throws IOException, InterruptedException {
+        fullBackups = 1 + random.nextInt(3);
+        control.patch(
+                CLUSTER, "{\"postgresql\": {\"backup\": {\"retention\": {\"fullBackups\": " + fullBackups + "}}}}");
+    }
+
+    private void replacePrimary(boolean crash) throws IOException, InterruptedException {
+        String former = installation.database().primaryNode();
+        if (crash) {
+            installation.node(former).killPostmaster();
+        } else {
+            installation.database().switchover();
+        }
+        installation.database().awaitPrimaryReplaced(former, TIMEOUT);
+        installation.database().awaitHealthy(TIMEOUT);
+        installation.database().acknowledgeFailovers();
+    }
+
+    /** The last commits stay in an unfinished segment, while an earlier segment is uploaded after them. */
+    private void stallArchiver() throws IOException, SQLException, InterruptedException {
+        DatabaseNode primary = installation.node(installation.database().primaryNode());
+        primary.signalChildren("archiver", "STOP");
+        try {
+            workload.write();
+            switchWal();
+            workload.write();
+            settle();
+            // The repository lists times in whole seconds.
+            TimeUnit.SECONDS.sleep(1);
+        } finally {
+            primary.signalChildren("archiver", "CONT");
+        }
+        eventually("the archiver has caught up")
+                .until(() -> workload.query("SELECT name FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'")
+                        .isEmpty());
+    }
+
+    /** Takes a full and a differential backup, as the default schedule does, and then repairs the page. */
+    private void backUpDamagedPage() throws IOException, SQLException, InterruptedException {
+        workload.query("CHECKPOINT");
+        Path file = installation
+                .node(installation.database().primaryNode())
+                .data()
+                .resolve(workload.query("SELECT pg_relation_filepath('public." + Workload.COLD_TABLE + "')")
+                        .getFirst());
+        invertFourBytes(file);
+        try {
+            // pgBackRest compares modification times in whole seconds.
+            TimeUnit.SECONDS.sleep(1);
+            for (String type : List.of("FULL", "DIFFERENTIAL")) {
+                backUp(type);
+                backups.addNew(repository.backups(), false);
+                workload.write();
+            }
+            switchWal();
+            eventually("no backup is running")
+                    .until(() -> !control.get(CLUSTER + "/backups").hasNonNull("running"));
+            backups.addNew(repository.backups(), false);
+        } finally {
+            invertFourBytes(file);
+        }
+        checkWindows();
+    }
+
+    private static void invertFourBytes(Path file) throws IOException {
+        try (RandomAccessFile table = new RandomAccessFile(file.toFile(), "rw")) {
+            table.seek(DAMAGE_OFFSET);
+            int original = table.readInt();
+            table.seek(DAMAGE_OFFSET);
+            table.writeInt(~original);
+        }
+    }
+
+    /** Deletes a WAL segment, a history file, the manifest of a backup or one of its data files for good. */
+    private void removeFile() throws IOException, SQLException, InterruptedException {
+        List<StoredBackup> stored = repository.backups();
+        int choice = stored.isEmpty() ? 0 : random.nextInt(5);
+        if (choice <= 1) {
+            String segment = RepositoryFiles.segmentName(remove(pick(repository.segments())));
+            backups.harm(backup -> backup.wal().contains(segment));
+        } else if (choice == 2 && !repository.historyFiles().isEmpty()) {
+            String timeline = remove(pick(repository.historyFiles()))
+                    .getFileName()
+                    .toString()
+                    .substring(0, 8);
+            backups.harm(backup -> backup.wal().getFirst().startsWith(timeline));
+        } else {
+            String label = pick(stored).label();
+            Path directory = repository.backupDirectory().resolve(label);
+            if (choice == 3) {
+                remove(directory.resolve(RepositoryFiles.MANIFEST));
+                remove(directory.resolve(RepositoryFiles.MANIFEST + ".copy"));
+            } else {
+                remove(pick(repository.dataFiles(label)));
+            }
+            backups.harm(backup -> backup.label().equals(label));
+        }
+        checkWindows();
+    }
+
+    private Path remove(Path file) throws IOException {
+        System.out.println("removing " + repository.root().relativize(file));
+        Files.delete(file);
+        return file;
+    }
+
+    private void backUpWithoutBackupInfo() throws IOException {
+        List<String> names = List.of("backup.info", "backup.info.copy");
+        Path aside = repository.root().resolve("..");
+        for (String name : names) {
+            Files.move(repository.backupDirectory().resolve(name), aside.resolve(name));
+        }
+        backUp("FULL");
+        for (String name : names) {
+            Files.move(
+                    aside.resolve(name),
+                    repository.backupDirectory().resolve(name),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    /** Runs an operation on the repository. Holdfast may reject it or let it fail, which harms nothing. */
+    private boolean succeeds(Callable<JsonNode> request) {
+        Optional<JsonNode> operation = eventually("no other operation uses the repository")
+                .until(() -> startUnlessRejected(request), _ -> true);
+        return operation
+                .map(started -> control.awaitEnd(started, TIMEOUT).path("state").asString())
+                .equals(Optional.of("SUCCEEDED"));
+    }
+
+    private static Optional<JsonNode> startUnlessRejected(Callable<JsonNode> request) throws Exception {
+        try {
+            return Optional.of(request.call());
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains("operation-in-progress")) {
+                throw e;
+            }
+            System.out.println("rejected: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static ConditionFactory eventually(String description) {
+        return await(description)
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptionsMatching(e -> e instanceof IOException || e instanceof SQLException);
+    }
+
+    private <T> T pick(List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    RestoreChecker checker() {
+        return checker;
+    }
+
+    int lostBackups() {
+        return lostBackups.size();
+    }
+}

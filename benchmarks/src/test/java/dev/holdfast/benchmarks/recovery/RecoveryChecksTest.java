@@ -1,0 +1,73 @@
+package dev.holdfast.benchmarks.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.benchmarks.recovery.RepositoryFiles.StoredBackup;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RecoveryChecksTest {
+
+    private static final StoredBackup FIRST = new StoredBackup("1F", Optional.empty(), List.of("a"));
+    private static final StoredBackup SECOND = new StoredBackup("2F", Optional.empty(), List.of("b"));
+    private static final StoredBackup DIFFERENTIAL = new StoredBackup("2F_3D", Optional.of("2F"), List.of("c"));
+    private static final Set<String> ALL_WAL = Set.of("a", "b", "c");
+
+    private final Ledger ledger = new Ledger();
+    private final GoodBackups backups = new GoodBackups();
+
+    @Test
+    void timeIncludesItsCommitAndAllowsBothOutcomesOfAnInexactOne() {
+        ledger.observe(1);
+        ledger.add(new Ledger.Commit(at(10), at(10), 1, rows(1)));
+        ledger.add(new Ledger.Commit(at(20), at(22), 1, rows(2)));
+
+        assertThat(ledger.expectedAt(1, at(9))).containsExactly(Map.of());
+        assertThat(ledger.expectedAt(1, at(10))).containsExactly(rows(1));
+        assertThat(ledger.expectedAt(1, at(21))).containsExactly(rows(1), rows(2));
+        assertThat(ledger.expectedAt(1, at(22))).containsExactly(rows(2));
+    }
+
+    @Test
+    void restoreStartsBranchAndKeepsTheAbandonedOne() {
+        ledger.observe(1);
+        ledger.add(new Ledger.Commit(at(10), at(10), 1, rows(1)));
+        ledger.add(new Ledger.Commit(at(20), at(20), 1, rows(2)));
+
+        ledger.restore(1, at(15), rows(1));
+        ledger.observe(2);
+
+        assertThat(ledger.expectedAt(1, at(25))).containsExactly(rows(2));
+        assertThat(ledger.expectedAt(2, at(25))).containsExactly(rows(1));
+    }
+
+    @Test
+    void backupMayExpireOnlyIfGoodOnesReplaceIt() {
+        backups.addNew(List.of(FIRST, SECOND, DIFFERENTIAL), true);
+
+        assertThat(backups.removeLost(List.of(SECOND, DIFFERENTIAL), ALL_WAL, 1))
+                .isEmpty();
+        assertThat(backups.removeLost(List.of(SECOND, DIFFERENTIAL), Set.of("b"), 1))
+                .containsExactly("2F_3D");
+    }
+
+    @Test
+    void harmedBackupReplacesNothing() {
+        backups.addNew(List.of(FIRST, SECOND, DIFFERENTIAL), true);
+        backups.harm(SECOND::equals);
+
+        assertThat(backups.removeLost(List.of(SECOND), ALL_WAL, 1)).containsExactly("1F");
+    }
+
+    private static Instant at(long second) {
+        return Instant.ofEpochSecond(second);
+    }
+
+    private static Map<String, List<Integer>> rows(int id) {
+        return Map.of("postgres.t", List.of(id));
+    }
+}
