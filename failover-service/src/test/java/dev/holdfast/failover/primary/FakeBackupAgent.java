@@ -7,6 +7,7 @@ import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.backup.PreviewStatus;
+import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupIntegrity;
@@ -43,6 +44,7 @@ final class FakeBackupAgent implements BackupAgentApi {
         /** Jobs of these types fail. */
         final Set<Class<? extends JobAction>> failing = ConcurrentHashMap.newKeySet();
 
+        volatile RepositoryListing.State listing = RepositoryListing.State.CURRENT;
         volatile Optional<String> error = Optional.empty();
 
         Repository(InstantSource clock) {
@@ -123,6 +125,16 @@ final class FakeBackupAgent implements BackupAgentApi {
         boolean archiving = agent.isArchiving();
         archive = archive.filter(_ -> archiving);
         return new ArchiveStatus(archiving, 0, Optional.empty());
+    }
+
+    @Override
+    public RepositoryListing listing(BackupLocation location) {
+        BackupCatalog catalog = catalog(location);
+        RepositoryListing.State state = repository.listing;
+        return new RepositoryListing(
+                state,
+                repository.clock.instant(),
+                Optional.of(catalog).filter(_ -> state != RepositoryListing.State.IN_PROGRESS));
     }
 
     @Override

@@ -16,9 +16,17 @@ class BackupConfiguration {
 
     private static final Duration RESPONSE_WAIT = Duration.ofSeconds(1);
 
+    /** Twice this is less than the time for which failover-service and the gateway wait for a response. */
+    private static final Duration LISTING_WAIT = Duration.ofSeconds(12);
+
     @Bean
     Repositories repositories(PostgresEngine engine, BackupToolSettings settings, InstantSource clock) {
         return new Repositories(engine.localServer(), engine.binaries(), settings.pgbackrest(), clock);
+    }
+
+    @Bean
+    SharedListings sharedListings(Repositories repositories, InstantSource clock) {
+        return new SharedListings(repositories::open, clock, System::nanoTime, LISTING_WAIT);
     }
 
     @Bean

@@ -9,6 +9,7 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.backup.PreviewStatus;
+import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.backup.BackupCatalog;
@@ -37,6 +38,7 @@ class BackupController {
 
     private final EngineSettings settings;
     private final Repositories repositories;
+    private final SharedListings listings;
     private final WalArchive archive;
     private final BackupJobs jobs;
     private final RestorePreview preview;
@@ -44,11 +46,13 @@ class BackupController {
     BackupController(
             PostgresEngine engine,
             Repositories repositories,
+            SharedListings listings,
             WalArchive archive,
             BackupJobs jobs,
             RestorePreview preview) {
         this.settings = engine.localServer().settings();
         this.repositories = repositories;
+        this.listings = listings;
         this.archive = archive;
         this.jobs = jobs;
         this.preview = preview;
@@ -61,7 +65,7 @@ class BackupController {
     ArchiveStatus configureArchive(@Valid @RequestBody BackupLocation location) throws InterruptedException {
         try {
             archive.configure(location);
-            return archive.status();
+            return archive.status(location);
         } catch (IOException | PostgresException e) {
             return new ArchiveStatus(false, 0, Optional.of(JobRunner.describe(e)));
         }
@@ -74,6 +78,18 @@ class BackupController {
             return archive.remove();
         } catch (IOException | PostgresException e) {
             return new ArchiveStatus(false, 0, Optional.of(JobRunner.describe(e)));
+        }
+    }
+
+    @PostMapping("/listing")
+    @Operation(
+            summary = "Poll the listing of a repository",
+            description = "Responds within seconds. A longer listing continues, and serves later requests.")
+    RepositoryListing listing(@Valid @RequestBody BackupLocation location) throws InterruptedException {
+        try {
+            return listings.list(location);
+        } catch (PostgresException e) {
+            throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, JobRunner.describe(e));
         }
     }
 

@@ -89,19 +89,22 @@ final class BackupTasks implements JobRunner {
     public JobStatus run(UUID id, JobRequest request, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         BackupLocation location = request.location();
-        Repository repository = repositories.open(location);
         return switch (request.action()) {
-            case JobAction.TakeBackup backup -> succeeded(id, backUp(id, location, repository, backup, progress));
-            case JobAction.ApplyRetention _ -> succeeded(id, applyRetention(repository, location.settings()));
-            case JobAction.ReleaseSnapshot(var name) -> succeeded(id, releaseSnapshot(repository, name));
+            case JobAction.TakeBackup backup ->
+                succeeded(id, backUp(id, location, repositories.open(location), backup, progress));
+            case JobAction.ApplyRetention _ ->
+                succeeded(id, applyRetention(repositories.open(location), location.settings()));
+            case JobAction.ReleaseSnapshot(var name) ->
+                succeeded(id, releaseSnapshot(repositories.open(location), name));
             case JobAction.ArchiveWal _ ->
-                succeeded(id, "Archived WAL up to segment " + archiveCurrentSegment(location) + ".");
-            case JobAction.StageRestore restore -> succeeded(id, stage(id, location, repository, restore, progress));
+                succeeded(id, "Archived WAL up to segment " + archive.archiveCurrentSegment(location) + ".");
+            case JobAction.StageRestore restore ->
+                succeeded(id, stage(id, location, repositories.open(location), restore, progress));
+            case JobAction.VerifyBackup verify -> verify(id, location, repositories.open(location), verify, progress);
             case JobAction.OpenPreview(var restore, var parameters) ->
                 succeeded(id, preview.serve(restore, copyParameters(parameters), parameters, progress));
             case JobAction.ClosePreview(var restore, var parameters) ->
                 succeeded(id, preview.close(restore, copyParameters(parameters)));
-            case JobAction.VerifyBackup verify -> verify(id, location, repository, verify, progress);
         };
     }
 
@@ -126,12 +129,6 @@ final class BackupTasks implements JobRunner {
         }
     }
 
-    private String archiveCurrentSegment(BackupLocation location)
-            throws IOException, PostgresException, InterruptedException {
-        archive.configure(location);
-        return archive.archiveCurrentSegment();
-    }
-
     private String backUp(
             UUID id, BackupLocation location, Repository repository, JobAction.TakeBackup request, Progress progress)
             throws IOException, PostgresException, InterruptedException {
@@ -141,7 +138,8 @@ final class BackupTasks implements JobRunner {
                 throw new PostgresException("The snapshot " + request.snapshot().get() + " already exists");
             }
             progress.report("Checking WAL archiving");
-            archiveCurrentSegment(location);
+            archive.archiveCurrentSegment(
+                    location.select(Optional.of(location.name())).orElseThrow());
             Map<String, String> annotations = new HashMap<>(Map.of(Repository.JOB, id.toString()));
             request.snapshot().ifPresent(name -> annotations.put(Repository.SNAPSHOT, name));
             // Listed again, because the history file of a restore may have been archived only now.
@@ -219,7 +217,7 @@ final class BackupTasks implements JobRunner {
         if (otherArchive.isPresent()
                 && repositories
                         .open(otherArchive.get())
-                        .list()
+                        .summarize()
                         .systemIdentifier()
                         .isPresent()) {
             throw new PostgresException("The " + otherArchive.get() + " is in use for the data that would be replaced."

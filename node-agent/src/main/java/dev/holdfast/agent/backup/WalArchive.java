@@ -2,20 +2,22 @@ package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
-import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.postgres.Digest;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Maintains the scripts that {@code archive_command} and {@code restore_command} run. They work without the agent, so
@@ -28,89 +30,105 @@ final class WalArchive {
 
     private static final Duration POLL_LIMIT = Duration.ofDays(365);
 
-    /** Keeps the output of a failure for the agent, and turns every exit code into one that PostgreSQL retries. */
-    private static final String WRAPPER = """
-            if output=$(archive "$@" 2>&1); then rm -f "${0%/*}/archive.error"; exit 0; fi
-            printf '%s\\n' "$output" | tee "${0%/*}/archive.error" >&2
-            exit 1
-            """;
-
     private final LocalServer local;
     private final Repositories repositories;
-    private final Path directory;
+    private final ArchiveScripts scripts;
+    private final Map<RepositoryName, Object> initializationLocks = new ConcurrentHashMap<>();
 
     WalArchive(LocalServer local, Repositories repositories) {
         this.local = local;
         this.repositories = repositories;
-        this.directory = local.settings().backupDirectory();
+        this.scripts = new ArchiveScripts(local.settings());
     }
 
     /**
-     * Points the scripts at the repository, unless it is unusable or holds another database. Settings that were accepted
-     * before are not checked again, so a directory that is temporarily unmounted is never initialized.
+     * Points the scripts at the selected repository, unless it is unusable or holds another database. A repository that
+     * was accepted before is never initialized again, because its directory may only be unmounted.
      */
-    synchronized void configure(BackupLocation location) throws IOException, PostgresException, InterruptedException {
+    void configure(BackupLocation location) throws IOException, PostgresException, InterruptedException {
+        scripts.select(location);
         String database = local.dataDirectory().readControlFile().systemIdentifier();
+        BackupSettings settings = location.settings();
         String fingerprint = HoldfastJson.jsonMapper()
                 .writeValueAsString(List.of(
-                        location.cluster(),
                         location.repository(),
-                        location.settings().engine(),
-                        location.settings().pgbackrest(),
-                        location.settings().parallelism(),
-                        database,
-                        directory.toString()));
-        String header = "# Written by the Holdfast node-agent for settings " + Digest.of(fingerprint, 8) + "\n";
-        Path script = directory.resolve("archive");
-        if (Files.exists(script) && Files.readString(script).startsWith(header)) {
+                        settings.engine(),
+                        settings.pgbackrest(),
+                        settings.parallelism(),
+                        local.settings().data().toString()));
+        String owner = "# Written by the Holdfast node-agent for database " + database;
+        String header = owner + " with settings " + Digest.of(fingerprint, 8) + "\n";
+        Optional<String> script = scripts.read(location);
+        if (script.filter(text -> text.startsWith(header)).isPresent()) {
             return;
         }
         Repository repository = repositories.open(location);
-        Optional<String> stored = repository.list().systemIdentifier();
+        Optional<String> stored = repository.summarize().systemIdentifier();
         if (stored.isEmpty()) {
-            if (local.observe().inRecovery()) {
-                throw new PostgresException("The " + location + " is not initialized yet, or node "
-                        + local.settings().node() + " does not see the same storage as the primary");
+            if (script.filter(text -> text.startsWith(owner)).isPresent()) {
+                throw new PostgresException("The " + location + " was in use, but is now empty; mount it, or declare"
+                        + " another location");
             }
-            repository.initialize();
+            initialize(location, repository);
         } else if (!stored.get().equals(database)) {
             throw new PostgresException("The " + location + " holds backups of another database (system identifier "
                     + stored.get() + ", not " + database + "); restore from it, or declare another location");
         }
-        DurableFile.write(
-                directory.resolve("restore"),
+        scripts.install(
+                location,
+                header + repository.archiveScript(),
                 header + repository.restoreScript(local.settings().data()));
-        DurableFile.write(script, header + "archive() {\n" + repository.archiveScript() + "}\n" + WRAPPER);
     }
 
-    /** Deletes the scripts, which contain the repository's secrets, unless the server still uses them. */
-    synchronized ArchiveStatus remove() throws IOException, PostgresException {
-        ArchiveStatus status = status();
-        if (!status.enabled()) {
-            for (String name : List.of("archive", "restore", "archive.error")) {
-                DurableFile.delete(directory.resolve(name));
-            }
+    private void initialize(BackupLocation location, Repository repository)
+            throws IOException, PostgresException, InterruptedException {
+        if (local.observe().inRecovery()) {
+            throw new PostgresException("The " + location + " is not initialized yet, or node "
+                    + local.settings().node() + " does not see the same storage as the primary");
+        }
+        synchronized (initializationLocks.computeIfAbsent(location.name(), _ -> new Object())) {
+            repository.initialize();
+        }
+    }
+
+    /** Deletes the scripts, which contain the repositories' secrets, unless the server still uses them. */
+    ArchiveStatus remove() throws IOException, PostgresException {
+        boolean enabled = isEnabled();
+        if (!enabled) {
+            scripts.delete();
             repositories.deleteCredentials();
         }
-        return status;
+        return new ArchiveStatus(enabled, 0, Optional.empty());
     }
 
-    ArchiveStatus status() throws IOException, PostgresException {
-        boolean enabled = local.queryValue(
+    /** Returns the state of archiving to the selected repository. */
+    ArchiveStatus status(BackupLocation location) throws IOException, PostgresException {
+        int pending = local.queryValue(
+                        "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'"
+                                + " AND NOT pg_is_in_recovery() AND left(name, -6) <> ALL (string_to_array(?, ' '))",
+                        String.join(" ", scripts.archivedAhead(location)))
+                .map(Integer::parseInt)
+                .orElseThrow();
+        return new ArchiveStatus(isEnabled(), pending, pending > 0 ? scripts.lastError(location) : Optional.empty());
+    }
+
+    private boolean isEnabled() throws PostgresException {
+        return local.queryValue(
                         "SELECT 1 WHERE current_setting('archive_mode') = 'on' AND current_setting('archive_command') = ?",
                         BackupSettings.ARCHIVE_COMMAND)
                 .isPresent();
-        int pending = count("SELECT count(*) FROM pg_ls_archive_statusdir()"
-                + " WHERE name LIKE '%.ready' AND NOT pg_is_in_recovery()");
-        return new ArchiveStatus(enabled, pending, pending > 0 ? lastError() : Optional.empty());
     }
 
-    /** Commits a transaction, switches to a new segment, and waits until the old one is archived or archiving fails. */
-    String archiveCurrentSegment() throws IOException, PostgresException, InterruptedException {
+    /**
+     * Commits a transaction, switches to a new segment, and waits until the old one is archived or archiving fails. If the
+     * location selects no repository, either one is enough.
+     */
+    String archiveCurrentSegment(BackupLocation location) throws IOException, PostgresException, InterruptedException {
+        List<BackupLocation> usable = configureAny(location.candidates());
         if (local.observe().inRecovery()) {
             throw new PostgresException("Node " + local.settings().node() + " is not the primary");
         }
-        if (!status().enabled()) {
+        if (!isEnabled()) {
             throw new PostgresException("WAL archiving is not enabled on the primary yet. If archive_mode awaits a"
                     + " restart, switch over or restart the primary");
         }
@@ -120,20 +138,38 @@ final class WalArchive {
         String segment = local.sqlClient()
                 .queryValue(local.timeouts().start(), "SELECT pg_walfile_name(pg_switch_wal())")
                 .orElseThrow();
-        Path ready = local.settings().data().resolve("pg_wal/archive_status/" + segment + ".ready");
-        local.poller().pollUntil(POLL_LIMIT, () -> Files.notExists(ready) || count(failures) >= limit);
-        if (Files.exists(ready)) {
+        local.poller().pollUntil(POLL_LIMIT, () -> isArchived(segment, usable) || count(failures) >= limit);
+        if (!isArchived(segment, usable)) {
             throw new PostgresException("WAL archiving is failing, and the primary keeps the WAL until it works again: "
-                    + lastError().orElse("see the server log"));
+                    + scripts.lastError(usable.getFirst()).orElse("see the server log"));
         }
         return segment;
     }
 
-    private int count(String query) throws PostgresException {
-        return local.queryValue(query).map(Integer::parseInt).orElse(0);
+    private List<BackupLocation> configureAny(List<BackupLocation> candidates)
+            throws PostgresException, InterruptedException {
+        List<BackupLocation> usable = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
+        for (BackupLocation candidate : candidates) {
+            try {
+                configure(candidate);
+                usable.add(candidate);
+            } catch (IOException | PostgresException e) {
+                errors.add(JobRunner.describe(e));
+            }
+        }
+        if (usable.isEmpty()) {
+            throw new PostgresException(String.join(". ", errors));
+        }
+        return usable;
     }
 
-    private Optional<String> lastError() throws IOException {
-        return ScriptOutput.read(directory.resolve("archive.error"));
+    private boolean isArchived(String segment, List<BackupLocation> locations) {
+        return Files.notExists(local.settings().data().resolve("pg_wal/archive_status/" + segment + ".ready"))
+                || locations.stream().anyMatch(location -> scripts.isArchivedAhead(location, segment));
+    }
+
+    private int count(String query) throws PostgresException {
+        return local.queryValue(query).map(Integer::parseInt).orElse(0);
     }
 }

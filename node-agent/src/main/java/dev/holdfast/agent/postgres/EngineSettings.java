@@ -2,7 +2,9 @@ package dev.holdfast.agent.postgres;
 
 import dev.holdfast.model.backup.Shell;
 import dev.holdfast.model.id.NodeId;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -87,8 +89,29 @@ public record EngineSettings(
     /** Returns the command that reads the cluster's backup repository if it has one, or else the configured command. */
     public Optional<String> effectiveRestoreCommand() {
         Path script = backupDirectory().resolve("restore");
-        return Files.exists(script)
-                ? Optional.of("sh " + Shell.quote(script.toString().replace("%", "%%")) + " %f \"%p\"")
-                : restoreCommand;
+        return Files.exists(script) ? Optional.of(restoreCommandOf(script)) : restoreCommand;
+    }
+
+    /** Returns a restore command for each place to which the node archives; empty if it has none. */
+    public List<String> restoreCommands() throws IOException {
+        List<String> ids = repositoryIds();
+        return ids.isEmpty()
+                ? effectiveRestoreCommand().stream().toList()
+                : ids.stream()
+                        .map(id -> restoreCommandOf(backupDirectory().resolve("restore-" + id)))
+                        .toList();
+    }
+
+    /** Returns the suffixes of the scripts of the backup repositories in use, in order. */
+    public List<String> repositoryIds() throws IOException {
+        try {
+            return Files.readAllLines(backupDirectory().resolve("repositories"));
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
+    }
+
+    private static String restoreCommandOf(Path script) {
+        return "sh " + Shell.quote(script.toString().replace("%", "%%")) + " %f \"%p\"";
     }
 }

@@ -50,6 +50,7 @@ public enum Scope {
             "PUT /api/v1/agent/archive",
             "DELETE /api/v1/agent/archive",
             "POST /api/v1/agent/catalog",
+            "POST /api/v1/agent/listing",
             "GET /api/v1/agent/jobs",
             "GET /api/v1/agent/jobs/*/preview",
             "PUT /api/v1/agent/jobs/*",

@@ -26,7 +26,14 @@ public interface BackupAgentApi {
     @DeleteExchange("/archive")
     ArchiveStatus removeArchive();
 
-    /** Lists a repository, which need not be the node's own. Fails with {@code repository-unavailable}. */
+    /**
+     * Returns what is known about a repository, which need not be the node's own, within 24 s. A listing that takes
+     * longer continues, and serves later calls. Fails with {@code repository-unavailable}.
+     */
+    @PostExchange("/listing")
+    RepositoryListing listing(@RequestBody BackupLocation location);
+
+    /** Lists a repository, however long that takes. Fails with {@code repository-unavailable}. */
     @PostExchange("/catalog")
     BackupCatalog catalog(@RequestBody BackupLocation location);
 

@@ -58,6 +58,11 @@ public record BackupLocation(
                 .toList();
     }
 
+    /** Returns the selected repository, or all if none is selected. */
+    public List<BackupLocation> candidates() {
+        return selected.isPresent() ? List.of(this) : all();
+    }
+
     /** Returns the location of another cluster's backups in the same repositories, whose stanza is that cluster's ID. */
     public BackupLocation ofCluster(ClusterId other) {
         return other.equals(cluster)

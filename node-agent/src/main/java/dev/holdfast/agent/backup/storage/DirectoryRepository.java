@@ -41,8 +41,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import tools.jackson.core.JacksonException;
@@ -114,6 +116,18 @@ final class DirectoryRepository implements Repository {
 
     boolean exists() {
         return Files.exists(root.resolve("database.json"));
+    }
+
+    @Override
+    public Summary summarize() throws IOException {
+        if (!exists()) {
+            return new Summary(Optional.empty(), Set.of());
+        }
+        return new Summary(
+                Optional.of(database().systemIdentifier()),
+                names(root.resolve("backups")).stream()
+                        .filter(label -> !label.endsWith(INCOMPLETE))
+                        .collect(Collectors.toSet()));
     }
 
     @Override

@@ -67,8 +67,8 @@ final class PgBackRestRepository implements Repository {
 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(25);
 
-    /** S3 needs one request for every 256 segments. */
-    private static final Duration LISTING_TIMEOUT = Duration.ofMinutes(10);
+    /** Ends a listing that hangs on a network file system. S3 needs one request for every 256 segments. */
+    private static final Duration LISTING_TIMEOUT = Duration.ofHours(6);
 
     /** The timeout of the job applies instead. */
     private static final Duration UNLIMITED = Duration.ofDays(365);
@@ -93,6 +93,22 @@ final class PgBackRestRepository implements Repository {
         this.settings = settings;
         this.binaries = binaries;
         this.histories = histories;
+    }
+
+    @Override
+    public Summary summarize() throws IOException, PostgresException, InterruptedException {
+        JsonNode stanza = info();
+        if (stanza.path("db").isEmpty()) {
+            return new Summary(Optional.empty(), Set.of());
+        }
+        JsonNode database = currentDatabase(stanza);
+        return new Summary(
+                Optional.of(database.path("system-id").asString()),
+                stanza.path("backup")
+                        .valueStream()
+                        .filter(backup -> backup.at("/database/id").equals(database.path("id")))
+                        .map(backup -> backup.path("label").asString())
+                        .collect(Collectors.toSet()));
     }
 
     @Override
@@ -231,6 +247,8 @@ final class PgBackRestRepository implements Repository {
                     .append(" && [ ! -e standby.signal ]; then\n")
                     .append("  mode='--archive-async --process-max=" + processes() + "'\nfi\n");
         }
+        // Failed requests are retried until this timeout, during which the other repository gets no WAL.
+        script.append("export PGBACKREST_IO_TIMEOUT=15\n");
         // With a relative path, pgBackRest insists on the configured spelling of the working directory.
         return script + "case $1 in /*) ;; *) set -- \"$PWD/$1\" ;; esac\n" + Shell.quote(executable)
                 + " --no-config archive-push $mode \"$1\"\n";

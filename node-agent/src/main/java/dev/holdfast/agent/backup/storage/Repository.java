@@ -8,6 +8,8 @@ import dev.holdfast.model.backup.RetentionPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The backups and archived WAL of one cluster. An interrupt cancels any method, and leaves the repository usable. */
 public interface Repository {
@@ -21,6 +23,18 @@ public interface Repository {
     /** The annotation with the ID of the job that took the backup. */
     String JOB = "holdfast-job";
 
+    /**
+     * What a repository holds besides WAL.
+     *
+     * @param systemIdentifier of the database; empty if the repository has not been initialized for the cluster
+     * @param labels of the backups
+     */
+    record Summary(Optional<String> systemIdentifier, Set<String> labels) {}
+
+    /** Reads the repository without listing its WAL, in a time that does not grow with the archive. */
+    Summary summarize() throws IOException, PostgresException, InterruptedException;
+
+    /** Lists the backups and all WAL, which can take many minutes. */
     BackupCatalog list() throws IOException, PostgresException, InterruptedException;
 
     /** Prepares the repository for the local primary's database, unless that is already done. */

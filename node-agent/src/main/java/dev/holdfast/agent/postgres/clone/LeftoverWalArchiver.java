@@ -165,11 +165,13 @@ public final class LeftoverWalArchiver {
          */
         void archiveReceived() throws PostgresException, InterruptedException {
             if (command.isPresent() && wasRecentlyPromoted()) {
-                if (local.settings().effectiveRestoreCommand().isEmpty()) {
+                List<String> archives = restoreCommands();
+                if (archives.isEmpty()) {
                     log.warn(
                             "Cannot check the archive for missing WAL of the former primary: restore-command is not set");
-                } else {
-                    for (String file : findMissingSegments()) {
+                }
+                for (String restoreCommand : archives) {
+                    for (String file : findMissingSegments(restoreCommand)) {
                         if (!local.isRunning()) {
                             return; // Checked again when the server is running.
                         }
@@ -177,7 +179,7 @@ public final class LeftoverWalArchiver {
                     }
                 }
             }
-            if (failures == 0) {
+            if (firstFailed.isEmpty()) {
                 checkedTimeline = timeline;
             }
         }
@@ -189,7 +191,8 @@ public final class LeftoverWalArchiver {
                     .isPresent();
         }
 
-        private Deque<String> findMissingSegments() throws PostgresException, InterruptedException {
+        private Deque<String> findMissingSegments(String restoreCommand)
+                throws PostgresException, InterruptedException {
             Path data = local.dataDirectory().path();
             List<String> newestFirst = filesWithStatus(data, DONE_SUFFIX).stream()
                     .filter(file -> SEGMENT.matcher(file).matches())
@@ -201,7 +204,7 @@ public final class LeftoverWalArchiver {
                     .toList();
             Deque<String> missing = new ArrayDeque<>();
             for (String file : newestFirst) {
-                if (isArchived(data, file)) {
+                if (isArchived(restoreCommand, data, file)) {
                     break;
                 }
                 missing.addFirst(file);
@@ -225,10 +228,16 @@ public final class LeftoverWalArchiver {
                 archived++;
                 return true;
             } catch (PostgresException e) {
-                if (isArchived(data, file)) {
+                List<String> archives = restoreCommands();
+                int copies = 0;
+                for (String restoreCommand : archives) {
+                    copies += isArchived(restoreCommand, data, file) ? 1 : 0;
+                }
+                if (copies > 0 && copies == archives.size()) {
                     return true;
                 }
-                failures++;
+                // While one of two repositories works, it gets the remaining files too.
+                failures += copies == 0 ? 1 : 0;
                 if (firstFailed.isEmpty()) {
                     firstFailed = Optional.of(file);
                     reason = "Cannot archive the WAL of a former primary, starting at " + file + " in " + data + ": "
@@ -252,16 +261,21 @@ public final class LeftoverWalArchiver {
         }
     }
 
-    private boolean isArchived(Path data, String file) throws PostgresException, InterruptedException {
-        Optional<String> restore = local.settings().effectiveRestoreCommand();
-        Path fetched = walDirectory(local.dataDirectory().path()).resolve(COMPARISON_FILE);
-        if (restore.isEmpty()) {
-            return false;
+    private List<String> restoreCommands() throws PostgresException {
+        try {
+            return local.settings().restoreCommands();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read the list of backup repositories: " + e, e);
         }
+    }
+
+    private boolean isArchived(String restoreCommand, Path data, String file)
+            throws PostgresException, InterruptedException {
+        Path fetched = walDirectory(local.dataDirectory().path()).resolve(COMPARISON_FILE);
         try {
             Files.deleteIfExists(fetched);
             try {
-                run(expandPlaceholders(restore.get(), "pg_wal/" + COMPARISON_FILE, file));
+                run(expandPlaceholders(restoreCommand, "pg_wal/" + COMPARISON_FILE, file));
                 return Files.exists(fetched)
                         && Files.mismatch(fetched, walDirectory(data).resolve(file)) < 0;
             } finally {

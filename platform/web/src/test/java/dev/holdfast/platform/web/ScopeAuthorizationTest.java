@@ -49,6 +49,7 @@ class ScopeAuthorizationTest {
             "PUT /api/v1/agent/archive",
             "DELETE /api/v1/agent/archive",
             "POST /api/v1/agent/catalog",
+            "POST /api/v1/agent/listing",
             "GET /api/v1/agent/jobs",
             "GET /api/v1/agent/jobs/x/preview",
             "PUT /api/v1/agent/jobs/x",
