@@ -8155,11 +8155,11 @@ components:
           description: "Path or URL of the repository."
         archiving:
           type: "boolean"
-          description: "Whether the primary archives WAL and its last attempt succeeded."
+          description: "Whether the primary archives WAL, its last attempt succeeded, and no file has waited for a minute."
         pendingSegments:
           type: "integer"
           format: "int32"
-          description: "Completed WAL files that the primary has not archived yet. Absent if it is unreachable."
+          description: "Completed WAL files that the primary has not archived yet. Absent if that is unknown."
         backups:
           type: "array"
           items:
@@ -8170,6 +8170,10 @@ components:
           items:
             $ref: "#/components/schemas/RecoveryWindow"
           description: "Periods to which the cluster can be restored."
+        archivedUntil:
+          type: "string"
+          format: "date-time"
+          description: "Time up to which a restore can recover every commit. It is current while the primary confirms that it has no commit outside the archive. Absent if no backup can be restored, or if the timeline is ambiguous."
         lastVerification:
           $ref: "#/components/schemas/VerificationReport"
           description: "Report of the last restore verification, if any."
@@ -13643,7 +13647,7 @@ components:
         timeline:
           type: "integer"
           format: "int32"
-          description: "Timeline to follow. Defaults to the one that the cluster was on at `time`, or else the newest."
+          description: "Timeline to follow. Defaults to the one that the cluster was on at `time`, or else that of its primary. Required if that is ambiguous."
     RecoveryWindow:
       type: "object"
       properties:
@@ -13658,7 +13662,7 @@ components:
         until:
           type: "string"
           format: "date-time"
-          description: "Time at which the last segment was archived. A target time must also precede the last archived commit."
+          description: "Latest target time, which is that of the last archived commit."
         fromLsn:
           type: "string"
           example: "16/B374D848"
@@ -15931,7 +15935,7 @@ components:
         archivedUntil:
           type: "string"
           format: "date-time"
-          description: "Time at which the last available WAL segment was archived."
+          description: "Time up to which the available WAL had every commit."
         checks:
           type: "array"
           items:

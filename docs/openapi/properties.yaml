@@ -163,10 +163,13 @@ BackupSettings:
 BackupStatus:
   cluster: Cluster ID.
   repository: Path or URL of the repository.
-  archiving: Whether the primary archives WAL and its last attempt succeeded.
-  pendingSegments: Completed WAL files that the primary has not archived yet. Absent if it is unreachable.
+  archiving: Whether the primary archives WAL, its last attempt succeeded, and no file has waited for a minute.
+  pendingSegments: Completed WAL files that the primary has not archived yet. Absent if that is unknown.
   backups: Backups in the repository, oldest first.
   windows: Periods to which the cluster can be restored.
+  archivedUntil: >-
+    Time up to which a restore can recover every commit. It is current while the primary confirms that it has no commit
+    outside the archive. Absent if no backup can be restored, or if the timeline is ambiguous.
   lastVerification: Report of the last restore verification, if any.
   running: Backup, verification or snapshot deletion in progress, if any.
   problems: Conditions that need attention. Empty if there are none.
@@ -1251,12 +1254,14 @@ RecoveryTarget:
   restorePoint: Name that was passed to `pg_create_restore_point`.
   snapshot: Restores the state at the end of this snapshot.
   backup: Label of the backup to start from. Defaults to the best one for the target.
-  timeline: Timeline to follow. Defaults to the one that the cluster was on at `time`, or else the newest.
+  timeline: >-
+    Timeline to follow. Defaults to the one that the cluster was on at `time`, or else that of its primary. Required if
+    that is ambiguous.
 
 RecoveryWindow:
   timeline: Timeline ID.
   from: Earliest target time.
-  until: Time at which the last segment was archived. A target time must also precede the last archived commit.
+  until: Latest target time, which is that of the last archived commit.
   fromLsn: Earliest target LSN.
   untilLsn: End of the archived WAL.
   missingSegment: WAL segment whose absence ends the window. Absent if it extends to the end of the archive.
@@ -1736,7 +1741,7 @@ VerificationReport:
   restoreDuration: Time until the restored database was open. Absent if it never was.
   duration: Total time, including the checks.
   reachedLsn: LSN at which recovery ended. Absent if it failed.
-  archivedUntil: Time at which the last available WAL segment was archived.
+  archivedUntil: Time up to which the available WAL had every commit.
   checks: Checks that passed, or that were skipped and why.
   problems: Checks that failed. Empty if the verification passed.
 

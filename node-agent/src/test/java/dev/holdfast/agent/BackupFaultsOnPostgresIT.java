@@ -62,7 +62,8 @@ class BackupFaultsOnPostgresIT {
                 Stream.of(queries)
                         .map(sql -> new ConsistencyCheck("query", "postgres", sql))
                         .toList(),
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     @Test

@@ -130,12 +130,16 @@ final class BackupNode implements AutoCloseable {
     }
 
     static JobAction stage(RecoveryTarget target) {
-        return new JobAction.StageRestore(target, 0, Optional.empty(), Map.of());
+        return new JobAction.StageRestore(target, 0, Optional.empty(), Map.of(), Optional.empty());
     }
 
     /** Restores the node in a new epoch. */
     void restore(long epoch, BackupLocation location, RecoveryTarget target) {
-        UUID job = succeed(location, stage(target)).id();
+        install(epoch, location, succeed(location, stage(target)).id());
+    }
+
+    /** Replaces the node's data with what the job has staged. */
+    void install(long epoch, BackupLocation location, UUID job) {
         agent.execute(epoch, 1, new CommandAction.Fence(CommandAction.FenceMode.FAST));
         agent.execute(epoch, 2, new CommandAction.Restore(job, BackupSettings.PARAMETERS));
         configure(location);

@@ -129,7 +129,7 @@ class RestoreOnPostgresIT {
                             location,
                             BackupNode.stage(LATEST.withTime(
                                     Optional.of(node.insert(41, 41).minusNanos(1000))))))
-                    .containsAnyOf("has no commit after it", "after the end of the archived WAL");
+                    .contains("after the last commit in the archived WAL");
             assertThat(node.ledger()).isEqualTo("41/41");
             assertThat(node.agent.directory.resolve("pgdata.restore")).doesNotExist();
 
@@ -157,7 +157,7 @@ class RestoreOnPostgresIT {
         BackupLocation location = inDirectory();
         try (BackupNode node = new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), "").create(location)) {
             node.backUp(location, BackupType.FULL);
-            JobAction stage = new JobAction.StageRestore(LATEST, 7, Optional.of(location), Map.of());
+            JobAction stage = new JobAction.StageRestore(LATEST, 7, Optional.of(location), Map.of(), Optional.empty());
             UUID job = node.succeed(location, stage).id();
             node.insert(1, 5);
             CommandAction restore = new CommandAction.Restore(job, Map.of());

@@ -57,8 +57,8 @@ class RestorePreviewOnPostgresIT {
             Instant target = node.insert(1, 3);
             node.insert(4, 10);
             node.succeed(location, new JobAction.ArchiveWal());
-            JobAction stage =
-                    new JobAction.StageRestore(LATEST.withTime(Optional.of(target)), 33, Optional.empty(), Map.of());
+            JobAction stage = new JobAction.StageRestore(
+                    LATEST.withTime(Optional.of(target)), 33, Optional.empty(), Map.of(), Optional.empty());
             Preview preview = new Preview(node, node.succeed(location, stage).id());
 
             assertThat(run(

@@ -1,7 +1,6 @@
 package dev.holdfast.failover.backup;
 
 import dev.holdfast.model.backup.Backup;
-import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.id.ClusterId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -58,10 +57,8 @@ final class BackupMetrics {
                         .register(registry),
                 Gauge.builder(
                                 "holdfast.backups.recoverable.until",
-                                time(
-                                        cluster,
-                                        status -> status.windows().stream().map(RecoveryWindow::until)))
-                        .description("Unix time at which the newest recovery window ends; 0 if there is none")
+                                time(cluster, status -> status.archivedUntil().stream()))
+                        .description("Unix time up to which a restore can recover every commit; 0 if there is none")
                         .baseUnit("seconds")
                         .tag("cluster", cluster.value())
                         .register(registry),

@@ -8,14 +8,18 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
@@ -80,6 +84,22 @@ public final class BackupOperations {
                 .flatMap(state -> cluster.nodes().stream()
                         .filter(node -> node.id().equals(state.primary()))
                         .findFirst());
+    }
+
+    /** Returns the timelines of the cluster's primaries, unless the record may lack the newest one. */
+    public static Optional<ClusterHistory> history(ClusterSnapshot cluster) {
+        return cluster.primary()
+                .map(ClusterPrimary::record)
+                .filter(record ->
+                        !record.blocked().map(Rejection::code).equals(Optional.of(Rejection.Code.STALE_RECORD)))
+                .map(PrimaryRecord::primaryState)
+                .filter(PrimaryState::confirmed)
+                .map(state -> new ClusterHistory(
+                        state.history().stream()
+                                .map(start -> new Timeline.Start(start.timeline(), start.at()))
+                                .toList(),
+                        state.highestTimeline(),
+                        Optional.empty()));
     }
 
     /** Returns whether a failover or switchover is in progress, or the verdict on the primary is about to start one. */

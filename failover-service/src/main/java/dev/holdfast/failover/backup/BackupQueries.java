@@ -8,6 +8,8 @@ import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.ClusterHistory;
+import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -17,9 +19,11 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.web.client.RestClientException;
 
 /** Collects the state of a cluster's backups from its agents. Methods block, so call them outside of transactions. */
@@ -63,10 +67,12 @@ public final class BackupQueries {
                 BackupOperations.requireLocation(stored.cluster().cluster());
         List<String> problems = new ArrayList<>();
         Optional<ArchiveStatus> primary = configureArchiving(stored.cluster(), location, problems);
+        Optional<ClusterHistory> history = BackupOperations.history(stored.cluster())
+                .map(known -> known.identifiedBy(primary.flatMap(ArchiveStatus::systemIdentifier)));
         BackupCatalog catalog = BackupCatalog.EMPTY;
         try {
             catalog = jobs.catalog(BackupOperations.standbysFirst(stored.cluster()), location);
-            problems.addAll(findCatalogProblems(catalog, location.settings()));
+            problems.addAll(findCatalogProblems(catalog, history, location.settings()));
             if (catalog.backups().isEmpty()
                     && stored.lastBackup().map(Operation::state).equals(Optional.of(OperationState.SUCCEEDED))) {
                 problems.add("Backups were taken earlier. Unless the repository is new, check that it is mounted.");
@@ -82,14 +88,19 @@ public final class BackupQueries {
                 .lastVerification()
                 .filter(report -> !report.problems().isEmpty())
                 .ifPresent(report -> problems.add(VERIFICATION_FAILED + String.join(" ", report.problems())));
+        RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
+        boolean isWalReadable = catalog.walErrors().isEmpty();
         return new BackupStatus(
                 id,
                 location.settings().repository().location(),
-                primary.filter(status -> status.enabled() && status.error().isEmpty())
-                        .isPresent(),
-                primary.map(ArchiveStatus::pendingSegments),
+                primary.filter(ArchiveStatus::works).isPresent(),
+                primary.filter(status -> status.enabled() || status.error().isEmpty())
+                        .map(ArchiveStatus::pendingSegments),
                 catalog.backups(),
-                new RecoveryPlanner(catalog).windows(),
+                planner.windows(),
+                planner.furthestPlan()
+                        .filter(_ -> planner.currentTimeline().isPresent())
+                        .map(plan -> archivedUntil(plan, isWalReadable, stored.cluster())),
                 stored.state().lastVerification(),
                 stored.active()
                         .map(operation -> new BackupStatus.RunningBackup(
@@ -110,10 +121,24 @@ public final class BackupQueries {
                 BackupOperations.standbysFirst(cluster), BackupOperations.requireLocation(cluster.cluster()));
     }
 
-    private static List<String> findCatalogProblems(BackupCatalog catalog, BackupSettings settings) {
-        return catalog.backups().isEmpty()
-                ? List.of(NO_BACKUP)
-                : new RecoveryPlanner(catalog).findMissingRetainedWal(settings);
+    private static List<String> findCatalogProblems(
+            BackupCatalog catalog, Optional<ClusterHistory> history, BackupSettings settings) {
+        if (catalog.backups().isEmpty()) {
+            return List.of(NO_BACKUP);
+        }
+        RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
+        return Stream.of(planner.findTimelineProblems(), planner.findMissingRetainedWal(settings), catalog.walErrors())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Only the primary can show that there has been no commit since the last archived one. */
+    private Instant archivedUntil(RecoveryPlan plan, boolean isWalReadable, ClusterSnapshot cluster) {
+        return BackupOperations.primaryNode(cluster)
+                .filter(_ -> isWalReadable)
+                .flatMap(primary -> jobs.completeUntil(primary, plan.endLsn()))
+                .filter(plan.archivedUntil()::isBefore)
+                .orElse(plan.archivedUntil());
     }
 
     /** The primary comes first, because it initializes the repository. Returns its status. */
@@ -140,6 +165,13 @@ public final class BackupQueries {
             if (status.error().isPresent()) {
                 problems.add("Node " + node.id() + " cannot archive WAL: "
                         + status.error().get());
+            } else if (status.enabled() && status.stalledFor().isPresent()) {
+                problems.add(
+                        "WAL archiving on node %s is stalled or too slow: the oldest of %d files has waited for %d s."
+                                .formatted(
+                                        node.id(),
+                                        status.pendingSegments(),
+                                        status.stalledFor().get().toSeconds()));
             } else if (!status.enabled()) {
                 problems.add("Node " + node.id() + " must be restarted to enable WAL archiving. Standbys are restarted"
                         + " automatically; switch over or restart the primary.");

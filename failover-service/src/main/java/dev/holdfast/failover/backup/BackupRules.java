@@ -133,15 +133,30 @@ final class BackupRules implements OperationRules<StepCall> {
             return PolledStep.failed("The node was removed from the cluster.");
         }
         PostgresSettings settings = snapshot.cluster().settings().postgresql().orElseThrow();
+        RecoveryTarget target = BackupOperations.parameters(graph, RecoveryTarget.class);
         JobAction action = new JobAction.VerifyBackup(
-                BackupOperations.parameters(graph, RecoveryTarget.class),
+                target,
                 settings.failover().verification().checks(),
-                settings.parameters());
+                settings.parameters(),
+                BackupOperations.history(snapshot));
         JobStatus status = jobs.run(node.get(), jobId(step), location, action, JOB_TIMEOUT);
         status.verification()
                 .filter(_ -> status.state() != JobStatus.State.CANCELED)
+                .map(report ->
+                        target.replaysAllWal() && target.timeline().isEmpty() ? addIdleTime(report, snapshot) : report)
                 .ifPresent(report -> store.change(change -> storeReport(change, report, status.detail())));
         return JobClient.toResult(node.get(), status);
+    }
+
+    /** A database that had no commit between the last archived one and the verification has lost nothing. */
+    private VerificationReport addIdleTime(VerificationReport report, ClusterSnapshot snapshot) {
+        return report.reachedLsn()
+                .flatMap(end ->
+                        BackupOperations.primaryNode(snapshot).flatMap(primary -> jobs.completeUntil(primary, end)))
+                .map(until -> until.isAfter(report.startedAt()) ? report.startedAt() : until)
+                .filter(until -> report.archivedUntil().filter(until::isAfter).isPresent())
+                .map(until -> report.withArchivedUntil(Optional.of(until)))
+                .orElse(report);
     }
 
     private BackupState storeReport(StateChange change, VerificationReport report, String detail) {
@@ -151,7 +166,10 @@ final class BackupRules implements OperationRules<StepCall> {
                         && change.operation(graph.operation().id())
                                 .filter(operation -> !operation.state().isFinal())
                                 .isPresent();
-        if (!isCurrent || state.lastVerification().equals(Optional.of(report))) {
+        if (!isCurrent
+                || state.lastVerification()
+                        .map(last -> last.withArchivedUntil(report.archivedUntil()))
+                        .equals(Optional.of(report))) {
             return state;
         }
         BackupEvent type =

@@ -7,6 +7,7 @@ import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.store.operation.OperationId;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,9 +15,10 @@ import java.util.Optional;
  * The backups of a cluster and the periods to which it can be restored.
  *
  * @param repository its path or URL
- * @param archiving whether the primary is configured to archive WAL and its last attempt succeeded
+ * @param archiving whether the primary archives WAL, its last attempt succeeded, and no file has waited for a minute
  * @param pendingSegments the completed WAL files that the primary has not archived yet; empty if it is unreachable
  * @param backups oldest first
+ * @param archivedUntil a restore can recover every commit up to this time; empty if no backup can be restored
  * @param running the backup, verification or deletion that is in progress
  * @param problems what needs attention; empty if nothing does
  */
@@ -28,6 +30,7 @@ public record BackupStatus(
         Optional<Integer> pendingSegments,
         List<Backup> backups,
         List<RecoveryWindow> windows,
+        Optional<Instant> archivedUntil,
         Optional<VerificationReport> lastVerification,
         Optional<RunningBackup> running,
         List<String> problems)

@@ -64,8 +64,8 @@ public record ReadinessAssessor(
                         rules,
                         CheckType.BACKUP_AGE,
                         () -> backups.apply(restore.origin()),
-                        (view, status) ->
-                                rules.backups(view.now(), status.backups(), status.windows(), status.problems()))));
+                        (view, status) -> rules.backups(
+                                view.now(), status.backups(), status.archivedUntil(), status.problems()))));
         step.scale()
                 .ifPresent(scale -> checks.add(judge(
                         rules,

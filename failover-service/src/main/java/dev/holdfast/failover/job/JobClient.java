@@ -11,6 +11,7 @@ import dev.holdfast.client.CallFailures;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.operation.Operation;
@@ -19,6 +20,7 @@ import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +126,19 @@ public final class JobClient {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns up to which time the WAL before the LSN has every commit of the primary. The last archived commit alone
+     * cannot tell an idle database from an archive that lags. Empty if the primary cannot tell or is unreachable.
+     */
+    public Optional<Instant> completeUntil(Node primary, Lsn end) {
+        try {
+            return agentOf(primary).commitHorizon(end.toString()).completeUntil();
+        } catch (RestClientException e) {
+            log.debug("Cannot ask {} for its commits after {}", primary.id(), end, e);
+            return Optional.empty();
+        }
     }
 
     /**

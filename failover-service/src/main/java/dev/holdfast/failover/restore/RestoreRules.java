@@ -228,7 +228,8 @@ final class RestoreRules implements OperationRules<StepCall> {
                 parameters.target(),
                 parameters.reservedTimeline(),
                 own,
-                declared.settings().postgresql().orElseThrow().parameters());
+                declared.settings().postgresql().orElseThrow().parameters(),
+                source.flatMap(BackupOperations::history));
         return JobClient.toResult(node, clients.jobs().run(node, recoveryJob(), location.get(), action, LONG_TIMEOUT));
     }
 

@@ -13,6 +13,7 @@ import dev.holdfast.failover.backup.OperationStarter;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.maintenance.api.OperationView;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.UnrecoverableTargetException;
@@ -45,6 +46,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,6 +57,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClientException;
 
 /** Starts, approves and lists restores. */
 @RestController
@@ -62,6 +66,8 @@ import org.springframework.web.bind.annotation.RestController;
 class RestoresController {
 
     static final String PATH = "/api/v1/restores";
+
+    private static final Logger log = LoggerFactory.getLogger(RestoresController.class);
 
     private static final ProblemType NOT_RECOVERABLE =
             ProblemType.of(409, "target-not-recoverable", "The repository lacks what the target needs");
@@ -125,7 +131,13 @@ class RestoresController {
     }
 
     private RestoreView.RestorePlan plan(RestoreRequest request) {
-        record Input(List<Node> nodes, Node node, BackupLocation location, Optional<Node> sourcePrimary, Instant now) {}
+        record Input(
+                List<Node> nodes,
+                Node node,
+                BackupLocation location,
+                Optional<Node> sourcePrimary,
+                Optional<ClusterHistory> history,
+                Instant now) {}
         Input input = store.read(view -> {
             RestoreOperations.define(view, request);
             ClusterSnapshot cluster = FailoverCommands.requirePostgresCluster(view, request.cluster());
@@ -136,6 +148,7 @@ class RestoresController {
                     view.clusterSnapshot(request.sourceCluster())
                             .flatMap(source -> BackupOperations.primaryNode(source)
                                     .filter(primary -> BackupOperations.isHealthy(source, primary))),
+                    view.clusterSnapshot(request.sourceCluster()).flatMap(BackupOperations::history),
                     view.now());
         });
         request.target().time().filter(input.now()::isBefore).ifPresent(time -> {
@@ -145,10 +158,13 @@ class RestoresController {
         // A copy can be inspected while other nodes are down. The approval checks them.
         requireAgents(request.pauses() ? List.of(input.node()) : input.nodes());
         try {
-            RecoveryPlanner planner = new RecoveryPlanner(jobs.catalog(List.of(input.node()), input.location()));
-            boolean willBeArchived = input.sourcePrimary()
-                    .filter(primary -> mayHaveWritten(primary, request.target()))
-                    .isPresent();
+            Optional<AgentReport> source = input.sourcePrimary().flatMap(this::reportOf);
+            RecoveryPlanner planner = new RecoveryPlanner(
+                    jobs.catalog(List.of(input.node()), input.location()),
+                    input.history().map(known -> known.identifiedBy(source.flatMap(AgentReport::systemIdentifier))));
+            boolean willBeArchived = source.filter(report -> mayHaveWritten(report, request.target()))
+                            .isPresent()
+                    && isArchiving(input.sourcePrimary().orElseThrow(), request.sourceCluster());
             return RestoreView.RestorePlan.of(input.location(), planner.plan(request.target(), willBeArchived));
         } catch (UnrecoverableTargetException e) {
             throw ProblemException.ofField(NOT_RECOVERABLE, "target", String.valueOf(e.getMessage()));
@@ -156,15 +172,31 @@ class RestoresController {
     }
 
     /** Returns false for an LSN that is well beyond the primary's last reported position. */
-    private boolean mayHaveWritten(Node primary, RecoveryTarget target) {
+    private static boolean mayHaveWritten(AgentReport primary, RecoveryTarget target) {
         return target.lsn()
-                .flatMap(lsn -> Optional.ofNullable(
-                                survey.queryStatus(NodeAddresses.of(List.of(primary)), SURVEY_TIMEOUT)
-                                        .reports()
-                                        .get(primary.id()))
-                        .flatMap(AgentReport::position)
+                .flatMap(lsn -> primary.position()
                         .map(position -> lsn.isBefore(new Lsn(position.flushed().value() + UNREPORTED_WAL_BYTES))))
                 .orElse(true);
+    }
+
+    private Optional<AgentReport> reportOf(Node node) {
+        return Optional.ofNullable(survey.queryStatus(NodeAddresses.of(List.of(node)), SURVEY_TIMEOUT)
+                .reports()
+                .get(node.id()));
+    }
+
+    /** WAL that is not archived yet counts only if the primary confirms that its archiving works. */
+    private boolean isArchiving(Node primary, ClusterId source) {
+        try {
+            return store.read(view -> view.cluster(source))
+                    .flatMap(BackupOperations::location)
+                    .filter(location ->
+                            jobs.agentOf(primary).configureArchive(location).works())
+                    .isPresent();
+        } catch (RestClientException e) {
+            log.debug("Cannot get the archive status of {}", primary.id(), e);
+            return false;
+        }
     }
 
     /** The cutover needs every agent, and would find that out only after a recovery that may take hours. */

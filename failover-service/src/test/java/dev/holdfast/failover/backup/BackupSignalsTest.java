@@ -48,6 +48,7 @@ class BackupSignalsTest {
                         List.of(),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         List.of(BackupQueries.VERIFICATION_FAILED + "A file is damaged.")),
                 BackupSchedule.DEFAULT,
                 NEWEST);

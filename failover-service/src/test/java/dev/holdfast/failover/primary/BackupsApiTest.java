@@ -14,16 +14,20 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.backup.BackupState;
+import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -37,6 +41,9 @@ class BackupsApiTest extends RecoveryApiTestBase {
 
     @Autowired
     private MeterRegistry meters;
+
+    @Autowired
+    private BackupQueries queries;
 
     private ResultActions backupStatus() throws Exception {
         return read(path("/backups")).andExpect(status().isOk());
@@ -108,6 +115,53 @@ class BackupsApiTest extends RecoveryApiTestBase {
                 .andExpect(jsonPath("$.problems").isEmpty())
                 .andExpect(content().string(not(containsString("SECRET"))));
         assertThat(backup.toString() + CLUSTERS.events(db)).doesNotContain("SECRET");
+    }
+
+    @Test
+    void reportsStalledArchiver() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        repository().oldestPendingAge = Optional.of(Duration.ofSeconds(5));
+        backupStatus().andExpect(jsonPath("$.problems").isEmpty());
+
+        repository().oldestPendingAge = Optional.of(Duration.ofSeconds(75));
+
+        backupStatus()
+                .andExpect(jsonPath("$.archiving").value(false))
+                .andExpect(jsonPath("$.problems[0]").value(containsString("has waited for 75 s")));
+        reconcileBackupsUntil(() -> meters.find("holdfast.backups.problems")
+                        .tag("cluster", db.value())
+                        .gauge()
+                != null);
+        assertThat(gauge("problems")).isPositive();
+    }
+
+    @Test
+    void reportsTimelineThatClusterNeverHad() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        repository().addForeignTimeline();
+
+        backupStatus()
+                .andExpect(jsonPath("$.problems[0]").value(containsString("timeline 2, which the cluster never had")))
+                .andExpect(jsonPath("$.windows[*].timeline").value(1));
+    }
+
+    @Test
+    void archiveOfIdleDatabaseIsCurrentOnlyIfPrimaryConfirmsIt() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        Instant confirmed = CLUSTERS.now().plusSeconds(3600);
+        BackupStatus unconfirmed = queries.status(db);
+        assertThat(unconfirmed.archivedUntil())
+                .contains(unconfirmed.windows().getLast().until());
+
+        repository().completeUntil = Optional.of(confirmed);
+
+        assertThat(queries.status(db).archivedUntil()).contains(confirmed);
+        finish(accepted(postAs("operate", "/backups/verifications", "")));
+        VerificationReport report = queries.status(db).lastVerification().orElseThrow();
+        assertThat(report.archivedUntil()).contains(report.startedAt());
     }
 
     @Test

@@ -335,6 +335,7 @@ abstract class DrPlanTestBase {
                 Optional.empty(),
                 List.of(backup),
                 List.of(new RecoveryWindow(1, at, at, Lsn.ZERO, Lsn.ZERO, Optional.empty())),
+                Optional.of(at),
                 Optional.empty(),
                 Optional.empty(),
                 List.of());

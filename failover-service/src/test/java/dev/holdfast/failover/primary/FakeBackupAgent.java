@@ -3,15 +3,18 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.CommitHorizon;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.backup.PreviewStatus;
 import dev.holdfast.api.backup.RepositoryListing;
+import dev.holdfast.model.backup.ArchivedCommit;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.model.postgres.Lsn;
@@ -45,7 +48,12 @@ final class FakeBackupAgent implements BackupAgentApi {
         final Set<Class<? extends JobAction>> failing = ConcurrentHashMap.newKeySet();
 
         volatile RepositoryListing.State listing = RepositoryListing.State.CURRENT;
+        final List<Timeline> histories = new CopyOnWriteArrayList<>();
+
         volatile Optional<String> error = Optional.empty();
+        volatile Optional<Duration> oldestPendingAge = Optional.empty();
+        /** What the primary says about the commits that are not archived. */
+        volatile Optional<Instant> completeUntil = Optional.empty();
 
         Repository(InstantSource clock) {
             this.clock = clock;
@@ -75,6 +83,13 @@ final class FakeBackupAgent implements BackupAgentApi {
             return backups.getLast();
         }
 
+        /** Adds the history file of a copy that was promoted just after the first backup. */
+        void addForeignTimeline() {
+            Lsn fork = new Lsn(BackupCatalog.DEFAULT_SEGMENT_SIZE + 200);
+            histories.add(
+                    new Timeline(2, List.of(new Timeline.Start(1, Lsn.ZERO), new Timeline.Start(2, fork)), List.of()));
+        }
+
         synchronized BackupCatalog catalog() {
             return backups.isEmpty()
                     ? BackupCatalog.EMPTY
@@ -82,8 +97,12 @@ final class FakeBackupAgent implements BackupAgentApi {
                             Optional.of("1"),
                             BackupCatalog.DEFAULT_SEGMENT_SIZE,
                             backups,
-                            List.of(new WalRange(
-                                    1, 1, backups.size() + 1, clock.instant().minusSeconds(10))),
+                            List.of(new WalRange(1, 1, backups.size() + 1, clock.instant())),
+                            histories,
+                            List.of(new ArchivedCommit(
+                                    1,
+                                    new Lsn((backups.size() + 1) * BackupCatalog.DEFAULT_SEGMENT_SIZE),
+                                    clock.instant().minusSeconds(10))),
                             List.of());
         }
     }
@@ -116,7 +135,18 @@ final class FakeBackupAgent implements BackupAgentApi {
     public ArchiveStatus configureArchive(BackupLocation location) {
         agent.requireReachable();
         archive = Optional.of(location);
-        return new ArchiveStatus(agent.isArchiving(), repository.error.isPresent() ? 7 : 0, repository.error);
+        return new ArchiveStatus(
+                agent.isArchiving(),
+                repository.error.isPresent() ? 7 : 0,
+                repository.error,
+                repository.oldestPendingAge,
+                Optional.empty());
+    }
+
+    @Override
+    public CommitHorizon commitHorizon(String lsn) {
+        agent.requireReachable();
+        return new CommitHorizon(repository.completeUntil);
     }
 
     @Override
@@ -200,7 +230,7 @@ final class FakeBackupAgent implements BackupAgentApi {
                 Optional.of(Duration.ofSeconds(3)),
                 Duration.ofSeconds(5),
                 Optional.of(new Lsn(1 << 25)),
-                Optional.of(now),
+                Optional.of(now.minusSeconds(10)),
                 List.of("The WAL is continuous."),
                 problems);
         return new JobStatus(

@@ -124,6 +124,43 @@ class RestoresApiTest extends RecoveryApiTestBase {
     }
 
     @Test
+    void followsTimelineOfPrimary() throws Exception {
+        startCluster();
+        repository().addForeignTimeline();
+
+        mvc.perform(request("?dryRun=true", ""))
+                .andExpect(jsonPath("$.plan.lastWalSegment").value("000000010000000000000002"));
+        startAndReach("suspend-failover");
+        assertThat(agent("b").backups.jobs(JobAction.StageRestore.class))
+                .extracting(job -> ((JobAction.StageRestore) job.action())
+                        .history()
+                        .orElseThrow()
+                        .timeline())
+                .containsExactly(1);
+    }
+
+    @Test
+    void requiresTimelineOfForkedRepositoryWithoutPrimaryRecord() throws Exception {
+        declareNewCluster();
+        repository().addForeignTimeline();
+
+        mvc.perform(request("?dryRun=true", "")).andExpect(jsonPath("$.code").value("target-not-recoverable"));
+        mvc.perform(request("?dryRun=true", ", \"target\": {\"timeline\": 1}")).andExpect(status().isOk());
+    }
+
+    @Test
+    void dryRunRejectsUnarchivedTargetWhileArchiverIsStalled() throws Exception {
+        startCluster();
+        String target = ", \"target\": {\"time\": \"" + CLUSTERS.now() + "\"}";
+        mvc.perform(request("?dryRun=true", target)).andExpect(status().isOk());
+
+        repository().oldestPendingAge = Optional.of(Duration.ofMinutes(2));
+
+        mvc.perform(request("?dryRun=true", target))
+                .andExpect(jsonPath("$.code").value("target-not-recoverable"));
+    }
+
+    @Test
     void dryRunRejectsLsnThatThePrimaryHasNotReached() throws Exception {
         startCluster();
 

@@ -3,6 +3,7 @@ package dev.holdfast.agent.backup;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -25,13 +26,19 @@ class BackupConfiguration {
     }
 
     @Bean
-    SharedListings sharedListings(Repositories repositories, InstantSource clock) {
-        return new SharedListings(repositories::open, clock, System::nanoTime, LISTING_WAIT);
+    SharedListings sharedListings(Repositories repositories, CommitSampler commits, InstantSource clock) {
+        return new SharedListings(repositories::open, commits::addCommits, clock, System::nanoTime, LISTING_WAIT);
     }
 
     @Bean
-    WalArchive walArchive(PostgresEngine engine, Repositories repositories) {
-        return new WalArchive(engine.localServer(), repositories);
+    WalArchive walArchive(PostgresEngine engine, Repositories repositories, InstantSource clock) {
+        return new WalArchive(engine.localServer(), repositories, clock);
+    }
+
+    @Bean
+    CommitSampler commitSampler(PostgresEngine engine) throws IOException {
+        ArchivedWal.deleteLeftovers(engine.localServer().settings().backupDirectory());
+        return new CommitSampler(engine.localServer(), engine.binaries());
     }
 
     @Bean
@@ -46,9 +53,10 @@ class BackupConfiguration {
             Repositories repositories,
             WalArchive archive,
             RestorePreview preview,
+            CommitSampler commits,
             InstantSource clock) {
         return new BackupJobs(
-                new BackupTasks(executor.record().cluster(), engine, repositories, archive, preview, clock),
+                new BackupTasks(executor.record().cluster(), engine, repositories, archive, preview, commits, clock),
                 RESPONSE_WAIT);
     }
 }

@@ -1,11 +1,13 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repositories;
+import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.CommitHorizon;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.api.backup.PreviewStatus;
@@ -13,13 +15,17 @@ import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.postgres.Lsn;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Pattern;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,6 +34,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Implements {@link BackupAgentApi}. */
@@ -36,10 +43,13 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Agent", description = "Agent of a PostgreSQL node, called by failover-service")
 class BackupController {
 
+    private static final Logger log = LoggerFactory.getLogger(BackupController.class);
+
     private final EngineSettings settings;
     private final Repositories repositories;
     private final SharedListings listings;
     private final WalArchive archive;
+    private final CommitSampler commits;
     private final BackupJobs jobs;
     private final RestorePreview preview;
 
@@ -48,12 +58,14 @@ class BackupController {
             Repositories repositories,
             SharedListings listings,
             WalArchive archive,
+            CommitSampler commits,
             BackupJobs jobs,
             RestorePreview preview) {
         this.settings = engine.localServer().settings();
         this.repositories = repositories;
         this.listings = listings;
         this.archive = archive;
+        this.commits = commits;
         this.jobs = jobs;
         this.preview = preview;
     }
@@ -67,7 +79,8 @@ class BackupController {
             archive.configure(location);
             return archive.status(location);
         } catch (IOException | PostgresException e) {
-            return new ArchiveStatus(false, 0, Optional.of(JobRunner.describe(e)));
+            return new ArchiveStatus(
+                    false, 0, Optional.of(JobRunner.describe(e)), Optional.empty(), commits.localDatabase());
         }
     }
 
@@ -93,11 +106,25 @@ class BackupController {
         }
     }
 
+    @GetMapping("/commit-horizon")
+    @Operation(
+            summary = "Find the first commit after an LSN",
+            description = "Returns up to which time the primary's WAL before the LSN has every commit.")
+    CommitHorizon commitHorizon(@RequestParam @Pattern(regexp = "\\p{XDigit}{1,8}/\\p{XDigit}{1,8}") String lsn) {
+        try {
+            return new CommitHorizon(archive.completeUntil(Lsn.parse(lsn)));
+        } catch (PostgresException e) {
+            log.debug("Cannot read the WAL after {}", lsn, e);
+            return new CommitHorizon(Optional.empty());
+        }
+    }
+
     @PostMapping("/catalog")
     @Operation(summary = "List a repository", description = "Returns its backups, WAL ranges and timelines.")
     BackupCatalog catalog(@Valid @RequestBody BackupLocation location) throws InterruptedException {
         try {
-            return repositories.open(location).list();
+            Repository repository = repositories.open(location);
+            return commits.addCommits(location, repository, repository.list());
         } catch (IOException | PostgresException e) {
             throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, JobRunner.describe(e));
         }

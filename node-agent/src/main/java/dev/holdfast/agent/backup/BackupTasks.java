@@ -20,6 +20,7 @@ import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
@@ -66,6 +67,7 @@ final class BackupTasks implements JobRunner {
     private final Repositories repositories;
     private final WalArchive archive;
     private final RestorePreview preview;
+    private final CommitSampler commits;
     private final InstantSource clock;
 
     BackupTasks(
@@ -74,6 +76,7 @@ final class BackupTasks implements JobRunner {
             Repositories repositories,
             WalArchive archive,
             RestorePreview preview,
+            CommitSampler commits,
             InstantSource clock) {
         this.cluster = cluster;
         this.local = engine.localServer();
@@ -82,6 +85,7 @@ final class BackupTasks implements JobRunner {
         this.repositories = repositories;
         this.archive = archive;
         this.preview = preview;
+        this.commits = commits;
         this.clock = clock;
     }
 
@@ -149,10 +153,11 @@ final class BackupTasks implements JobRunner {
         Backup backup = takenBy(id, catalog)
                 .orElseThrow(() -> new PostgresException("The backup finished, but the repository does not list it"));
         plan(
-                catalog,
+                new RecoveryPlanner(catalog),
                 RecoveryTarget.LATEST
                         .withBackup(Optional.of(backup.label()))
                         .withTimeline(Optional.of(backup.timeline())));
+        openWindow(backup, location);
         return "Took %s backup %s: %d MB of data, %d MB in the repository.%s"
                 .formatted(
                         backup.type().name().toLowerCase(Locale.ROOT),
@@ -162,6 +167,17 @@ final class BackupTasks implements JobRunner {
                         backup.type() == request.type()
                                 ? ""
                                 : " Other types need the engine PGBACKREST and a full backup since the last restore.");
+    }
+
+    /** A time is recoverable only if a later commit is archived, and an idle database has none. */
+    private void openWindow(Backup backup, BackupLocation location) throws InterruptedException {
+        local.poller().sleep(Duration.between(clock.instant(), backup.recoverableFrom()));
+        try {
+            archive.archiveCurrentSegment(location);
+        } catch (IOException | PostgresException e) {
+            // The backup is complete, and the status reports the failure to archive.
+            log.warn("Cannot archive a commit after backup {}", backup.label(), e);
+        }
     }
 
     /** Earlier backups may hold files of the data that a restore has replaced, so the next backup is a full one. */
@@ -223,29 +239,37 @@ final class BackupTasks implements JobRunner {
             throw new PostgresException("The " + otherArchive.get() + " is in use for the data that would be replaced."
                     + " Remove postgresql.backup, restore, and then declare it with a new location");
         }
-        BackupCatalog catalog = listForRecovery(repository, source.settings(), progress);
-        RecoveryPlan plan = plan(catalog, request.target());
+        Optional<ClusterHistory> history = identify(request.history(), source);
+        BackupCatalog catalog = listForRecovery(repository, source, history, progress);
+        RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
+        RecoveryPlan plan = plan(planner, request.target());
+        if (!local.dataDirectory().exists()) {
+            // They may be left from a time when the node belonged to the source.
+            archive.deleteScripts();
+        }
         // With an empty archive_command, the new timeline's files stay marked for archiving.
         Map<String, String> parameters =
                 Map.of("archive_mode", "on", LIBRARIES, preloadLibraries(request.parameters()));
-        int reserved =
-                Math.max(request.reservedTimeline(), catalog.timelineIds().last());
+        int reserved = Math.max(
+                Math.max(request.reservedTimeline(), catalog.timelineIds().last()),
+                history.map(ClusterHistory::highestTimeline).orElse(0));
         preview.discard();
         IsolatedServer server = server(staged.directory());
         try (server) {
             Recovery recovery = new Recovery(local, binaries, repository, server, progress);
-            Lsn end = recovery.run(plan, request.target(), reserved, parameters);
-            Optional<String> stopMessage = server.stopMessage();
+            Recovery.Result result = recovery.run(plan, request.target(), reserved, parameters);
+            staged.recordReplacedTimeline(planner.currentTimeline()
+                    .or(request.target()::timeline)
+                    .orElse(plan.timeline().id()));
             boolean isCopy = !source.cluster().equals(cluster);
             server.adopt(isCopy);
             recovery.restoreAutoConfiguration();
             staged.markStaged(id);
-            return "Restored backup %s to %s: LSN %s, %s. The data continues on timeline %d%s."
+            return "Restored backup %s to %s: %s. The data continues on timeline %d%s."
                     .formatted(
                             plan.backup().label(),
                             request.target().describe(),
-                            end,
-                            stopMessage.orElse("archived at " + plan.archivedUntil()),
+                            result.summary(),
                             reserved + 1,
                             isCopy ? ", with any subscriptions disabled" : "");
         } finally {
@@ -266,19 +290,22 @@ final class BackupTasks implements JobRunner {
         Optional<Duration> restoreDuration = Optional.empty();
         IsolatedServer server = scratchServer();
         try (server) {
-            BackupCatalog catalog = listForRecovery(repository, location.settings(), progress);
+            Optional<ClusterHistory> history = identify(request.history(), location);
+            BackupCatalog catalog = listForRecovery(repository, location, history, progress);
+            RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
             if (!catalog.backups().isEmpty()) {
                 Backup from = RetentionPlan.of(catalog, location.settings()).continuousFrom();
-                problems.addAll(new RecoveryPlanner(catalog).findMissingWal(from));
+                problems.addAll(planner.findMissingWal(from));
                 if (problems.isEmpty()) {
                     checks.add("The WAL is continuous from backup " + from.label() + ".");
                 }
             }
-            plan = Optional.of(plan(catalog, request.target()));
+            plan = Optional.of(plan(planner, request.target()));
             Map<String, String> parameters =
                     Map.of("archive_mode", "off", "fsync", "off", LIBRARIES, preloadLibraries(request.parameters()));
             reached = Optional.of(new Recovery(local, binaries, repository, server, progress)
-                    .run(plan.get(), request.target(), 0, parameters));
+                    .run(plan.get(), request.target(), 0, parameters)
+                    .end());
             checks.add("All file checksums match, and recovery reached "
                     + request.target().describe() + ".");
             server.adopt(false);
@@ -337,15 +364,25 @@ final class BackupTasks implements JobRunner {
     }
 
     /** Lists the repository. Just after a promotion, waits for the agents to archive the former primary's last WAL. */
-    private BackupCatalog listForRecovery(Repository repository, BackupSettings settings, Progress progress)
+    private BackupCatalog listForRecovery(
+            Repository repository, BackupLocation location, Optional<ClusterHistory> history, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
-        while (!new RecoveryPlanner(catalog).findMissingRetainedWal(settings).isEmpty() && hasNewTimeline()) {
+        while (!new RecoveryPlanner(catalog, history)
+                        .findMissingRetainedWal(location.settings())
+                        .isEmpty()
+                && hasNewTimeline()) {
             progress.report("Waiting for the WAL of the former primary");
             local.poller().sleep(LISTING_INTERVAL);
             catalog = repository.list();
         }
-        return catalog;
+        return commits.addCommits(location, repository, catalog);
+    }
+
+    /** Adds the system identifier of the node's database, if the backups are supposed to be of that database. */
+    private Optional<ClusterHistory> identify(Optional<ClusterHistory> history, BackupLocation source) {
+        return history.map(
+                known -> source.cluster().equals(cluster) ? known.identifiedBy(commits.localDatabase()) : known);
     }
 
     private boolean hasNewTimeline() throws PostgresException {
@@ -358,9 +395,9 @@ final class BackupTasks implements JobRunner {
                 .isPresent();
     }
 
-    private static RecoveryPlan plan(BackupCatalog catalog, RecoveryTarget target) throws PostgresException {
+    private static RecoveryPlan plan(RecoveryPlanner planner, RecoveryTarget target) throws PostgresException {
         try {
-            return new RecoveryPlanner(catalog).plan(target, false);
+            return planner.plan(target, false);
         } catch (UnrecoverableTargetException e) {
             throw new PostgresException(String.valueOf(e.getMessage()), e);
         }

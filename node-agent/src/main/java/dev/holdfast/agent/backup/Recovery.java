@@ -13,20 +13,21 @@ import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.SettingOverrides;
 import dev.holdfast.agent.postgres.process.IsolatedServer;
 import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.SegmentScan;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,10 +42,7 @@ final class Recovery {
     /** The node's own server shares the disk, and must not run out of space. */
     static final long RESERVED_BYTES = 256L << 20;
 
-    /** PostgreSQL 18.6 rejects the suffix Z at startup, although {@code ALTER SYSTEM} accepts it. */
-    private static final DateTimeFormatter TARGET_TIME = DateTimeFormatter.ofPattern(
-                    "uuuu-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
+    private static final int MAX_NAME_LENGTH = 130;
 
     /**
      * Serves exactly the planned files. PostgreSQL would otherwise continue on an ancestor timeline, and would treat a
@@ -80,12 +78,19 @@ final class Recovery {
     }
 
     /**
-     * Runs the recovery, and returns the LSN at which it ended.
+     * A finished recovery.
+     *
+     * @param summary a phrase that says where it ended
+     */
+    record Result(Lsn end, String summary) {}
+
+    /**
+     * Runs the recovery.
      *
      * @param reservedTimeline the copy continues on the next timeline after this one
      * @param parameters server parameters in addition to the recovery settings
      */
-    Lsn run(RecoveryPlan plan, RecoveryTarget target, int reservedTimeline, Map<String, String> parameters)
+    Result run(RecoveryPlan plan, RecoveryTarget target, int reservedTimeline, Map<String, String> parameters)
             throws IOException, PostgresException, InterruptedException {
         server.discard();
         long size = plan.backup().databaseBytes();
@@ -103,12 +108,18 @@ final class Recovery {
         }
         Path autoConfiguration = server.data().resolve(SettingOverrides.FILE);
         if (Files.exists(autoConfiguration)) {
+            new SettingOverrides(new DataDirectory(server.data(), server.data())).removeRecoverySettings();
             Files.move(autoConfiguration, server.directory().resolve(SettingOverrides.FILE));
         }
-        writeScripts(plan);
-        List<Path> placeholders = reserveTimelines(plan.timeline().id(), reservedTimeline);
+        long firstNewTransaction = ControlFile.readNextTransactionId(server.data());
+        Optional<SegmentScan.Commit> stop = findStop(plan, target);
+        RecoveryPlan needed = target.time().isPresent()
+                ? plan.endingAt(stop.map(SegmentScan.Commit::end).orElse(Lsn.ZERO))
+                : plan;
+        writeScripts(needed);
+        List<Path> placeholders = reserveTimelines(needed.timeline().id(), reservedTimeline);
         Map<String, String> settings = new HashMap<>(parameters);
-        settings.putAll(recoverySettings(plan, target));
+        settings.putAll(recoverySettings(needed, target, stop));
         server.configure(settings);
         Files.deleteIfExists(server.data().resolve("standby.signal"));
         DurableFile.write(server.data().resolve("recovery.signal"), "");
@@ -117,7 +128,7 @@ final class Recovery {
         binaries.runSystemCommand(
                 List.of("chmod", "u-w", tablespaces.toString()),
                 local.timeouts().start());
-        replay(plan, target);
+        replay(needed, target);
         binaries.runSystemCommand(
                 List.of("chmod", "u+w", tablespaces.toString()),
                 local.timeouts().start());
@@ -128,7 +139,65 @@ final class Recovery {
         if (target.replaysAllWal()) {
             requireEndOfArchive(plan, end);
         }
-        return end;
+        String summary = "LSN " + end
+                + (target.replaysAllWal()
+                        ? ", with every commit up to " + plan.archivedUntil()
+                        : stop.map(commit -> ", after the commit at " + commit.time())
+                                .orElse(""));
+        return new Result(end, summary + checkDatabases(target, firstNewTransaction));
+    }
+
+    private Optional<SegmentScan.Commit> findStop(RecoveryPlan plan, RecoveryTarget target)
+            throws IOException, PostgresException, InterruptedException {
+        if (target.time().isEmpty()) {
+            return Optional.empty();
+        }
+        Instant time = target.time().get();
+        progress.report("Looking for the last commit before the target");
+        try (ArchivedWal wal = new ArchivedWal(local, binaries, repository, server.data(), plan.segmentSize())) {
+            return StopPoint.find(
+                    plan, time, segment -> wal.scan(plan::segmentName, segment, plan.lastSegment(), time));
+        }
+    }
+
+    /**
+     * Fails if recovery stopped inside a {@code DROP DATABASE}, which marks the database as invalid and removes its
+     * files before it commits. Returns a remark about invalid databases that no other target would bring back.
+     */
+    private String checkDatabases(RecoveryTarget target, long firstNewTransaction)
+            throws IOException, PostgresException, InterruptedException {
+        // The row's xmax is the dropping transaction. It is 0 for an instant, and again once an old row is frozen.
+        String isNew = "CASE WHEN xmax = '0' THEN %s ELSE age(xmax) <= age('%d'::xid) END"
+                .formatted(target.lsn().isPresent(), firstNewTransaction);
+        Path output = server.data().resolve("holdfast.invalid-databases");
+        server.runSingleUser("list the invalid databases", """
+                SET exit_on_error = on
+                COPY (SELECT %s, oid, datname FROM pg_database WHERE datconnlimit = -2) TO E'%s'
+                """.formatted(
+                        isNew, output.toString().replace("\\", "\\\\").replace("'", "''")));
+        List<String> rows = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
+        Files.delete(output);
+        List<String> names = new ArrayList<>();
+        for (String row : rows) {
+            String[] fields = row.split("\t", 3);
+            String name = VisibleText.sanitize(
+                    new String(fields[2].getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
+                    MAX_NAME_LENGTH);
+            if (fields[0].equals("t") && !target.replaysAllWal() && !isStillInvalid(fields[1])) {
+                throw new PostgresException(("Database %s was being dropped at %s, and is invalid in the restored data."
+                                + " Choose a time before the DROP DATABASE began.")
+                        .formatted(name, target.describe()));
+            }
+            names.add(name);
+        }
+        return names.isEmpty() ? "" : "; an unfinished DROP DATABASE has left " + names + " invalid";
+    }
+
+    /** A drop that was interrupted long ago must not prevent every restore. */
+    private boolean isStillInvalid(String oid) throws PostgresException {
+        return local.isReady()
+                && local.queryValue("SELECT 1 FROM pg_database WHERE oid = ?::oid AND datconnlimit = -2", oid)
+                        .isPresent();
     }
 
     /** Puts back the {@code ALTER SYSTEM} settings of the backup, once the isolated server is no longer needed. */
@@ -155,6 +224,14 @@ final class Recovery {
                 Stream.concat(history, plan.segmentNames()).collect(Collectors.joining("\n", "", "\n")));
         DurableFile.write(server.directory().resolve("restore"), repository.restoreScript(server.data()));
         DurableFile.write(server.directory().resolve("fetch"), FETCH_SCRIPT);
+        if (plan.timeline().lineage().size() > 1) {
+            // PostgreSQL falls back on this file if the archive has lost its own.
+            DurableFile.write(
+                    server.data()
+                            .resolve("pg_wal")
+                            .resolve(TimelineHistory.fileName(plan.timeline().id())),
+                    TimelineHistory.format(plan.timeline()));
+        }
     }
 
     /** PostgreSQL takes the first timeline ID that has no history file, which the cluster may not have archived yet. */
@@ -167,16 +244,20 @@ final class Recovery {
         return placeholders;
     }
 
-    private static Map<String, String> recoverySettings(RecoveryPlan plan, RecoveryTarget target) {
+    private static Map<String, String> recoverySettings(
+            RecoveryPlan plan, RecoveryTarget target, Optional<SegmentScan.Commit> stop) {
         Map<String, String> settings = new HashMap<>();
         int timeline = plan.timeline().id();
         settings.put("restore_command", "sh ../fetch %f %p");
         settings.put("recovery_target_timeline", timeline == plan.backup().timeline() ? "current" : "" + timeline);
         settings.put("recovery_target_action", "promote");
-        target.time().ifPresent(time -> settings.put("recovery_target_time", TARGET_TIME.format(time)));
-        target.lsn().ifPresent(lsn -> settings.put("recovery_target_lsn", lsn.toString()));
+        target.lsn()
+                .or(() -> stop.map(SegmentScan.Commit::start))
+                .ifPresent(lsn -> settings.put("recovery_target_lsn", lsn.toString()));
         target.restorePoint().ifPresent(name -> settings.put("recovery_target_name", name));
-        target.snapshot().ifPresent(_ -> settings.put("recovery_target", "immediate"));
+        if (target.snapshot().isPresent() || (target.time().isPresent() && stop.isEmpty())) {
+            settings.put("recovery_target", "immediate");
+        }
         return settings;
     }
 
@@ -200,8 +281,8 @@ final class Recovery {
         }
         return plan.missingSegment()
                         .map(name -> "WAL segment " + name + " is missing from the archive. ")
-                        .orElse("The archive ends before the target, or has no commit after it; choose an earlier"
-                                + " target, or omit it to restore everything. ")
+                        .orElse("The archive ends or is damaged before the target, or does not contain it; choose an"
+                                + " earlier target, or omit it to restore everything. ")
                 + "Server log: " + log;
     }
 
@@ -247,6 +328,16 @@ final class Recovery {
                     List.of("sh", "../restore", name, fetched.toString()),
                     local.timeouts().copy());
             repository.verifySegment(name, fetched);
+            // The segment may have been damaged before it was archived, or be from another server.
+            try (ArchivedWal wal = new ArchivedWal(local, binaries, repository, server.data(), plan.segmentSize())) {
+                if (wal.scan(plan::segmentName, reached, reached, Instant.MAX)
+                        .last()
+                        .filter(commit -> end.isBefore(commit.end()))
+                        .isPresent()) {
+                    throw new PostgresException("Recovery stopped at LSN %s, before the last commit in WAL segment %s."
+                            .formatted(end, name));
+                }
+            }
         }
     }
 }

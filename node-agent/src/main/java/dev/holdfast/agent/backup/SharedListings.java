@@ -41,9 +41,16 @@ final class SharedListings implements AutoCloseable {
         Repository open(BackupLocation location) throws IOException, PostgresException, InterruptedException;
     }
 
+    /** Adds to a listing what only the content of the WAL shows. */
+    interface Sampler {
+        BackupCatalog addCommits(BackupLocation location, Repository repository, BackupCatalog catalog)
+                throws InterruptedException;
+    }
+
     private record Key(String stanza, BackupEngine engine, BackupRepository repository) {}
 
     private final Opener repositories;
+    private final Sampler sampler;
     private final InstantSource clock;
     private final LongSupplier nanoClock;
     private final Duration wait;
@@ -52,8 +59,9 @@ final class SharedListings implements AutoCloseable {
     private final Map<Key, Listing> finished = new HashMap<>();
 
     /** A request waits for at most twice {@code wait}. */
-    SharedListings(Opener repositories, InstantSource clock, LongSupplier nanoClock, Duration wait) {
+    SharedListings(Opener repositories, Sampler sampler, InstantSource clock, LongSupplier nanoClock, Duration wait) {
         this.repositories = repositories;
+        this.sampler = sampler;
         this.clock = clock;
         this.nanoClock = nanoClock;
         this.wait = wait;
@@ -172,7 +180,8 @@ final class SharedListings implements AutoCloseable {
         Listing(BackupLocation location) {
             catalog = executor.submit(() -> {
                 try {
-                    return repositories.open(location).list();
+                    Repository repository = repositories.open(location);
+                    return sampler.addCommits(location, repository, repository.list());
                 } finally {
                     endedAt.set(clock.instant());
                 }

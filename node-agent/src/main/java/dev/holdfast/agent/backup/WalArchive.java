@@ -4,15 +4,21 @@ import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.agent.postgres.wal.SegmentScan;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.postgres.Digest;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +34,19 @@ final class WalArchive {
     /** PostgreSQL tries each file three times before it pauses. */
     private static final int ATTEMPTS_PER_FILE = 3;
 
+    private static final int MAX_SCANNED_SEGMENTS = 8;
+    private static final int WAL_PAGE_SIZE = 8192;
+
     private static final Duration POLL_LIMIT = Duration.ofDays(365);
 
     private final LocalServer local;
     private final Repositories repositories;
     private final ArchiveScripts scripts;
     private final Map<RepositoryName, Object> initializationLocks = new ConcurrentHashMap<>();
+    private final InstantSource clock;
 
-    WalArchive(LocalServer local, Repositories repositories) {
+    WalArchive(LocalServer local, Repositories repositories, InstantSource clock) {
+        this.clock = clock;
         this.local = local;
         this.repositories = repositories;
         this.scripts = new ArchiveScripts(local.settings());
@@ -101,15 +112,54 @@ final class WalArchive {
         return new ArchiveStatus(enabled, 0, Optional.empty());
     }
 
+    /** Until {@link #configure} writes the scripts again, {@code archive_command} fails and the server keeps its WAL. */
+    void deleteScripts() throws IOException {
+        scripts.delete();
+    }
+
+    /** Returns up to which time the WAL before the LSN has every commit, or empty if this node cannot tell. */
+    Optional<Instant> completeUntil(Lsn end) throws PostgresException {
+        // The time is read first, so that every commit before it is in the WAL that is scanned.
+        Instant now = clock.instant();
+        ServerObservation server = local.observe();
+        if (server.inRecovery()
+                || server.flushed().filter(flushed -> !flushed.isBefore(end)).isEmpty()) {
+            return Optional.empty();
+        }
+        long size = server.segmentSize();
+        Lsn flushed = server.flushed().orElseThrow();
+        Lsn from = end;
+        for (int scanned = 0; from.isBefore(flushed); scanned++) {
+            SegmentScan scan = local.walDirectory().findCommit(from, size);
+            if (scan.next().isPresent()) {
+                return Optional.of(scan.next().get().time().minus(1, ChronoUnit.MICROS));
+            }
+            // The flushed WAL can end inside a record, and that record has then not been acknowledged.
+            boolean isAtEnd = flushed.value() - scan.end().value() < WAL_PAGE_SIZE;
+            if (!isAtEnd && (scan.ending() != SegmentScan.Ending.COMPLETE || scanned >= MAX_SCANNED_SEGMENTS)) {
+                return Optional.empty();
+            }
+            from = new Lsn((from.value() / size + 1) * size);
+        }
+        return Optional.of(now);
+    }
+
     /** Returns the state of archiving to the selected repository. */
     ArchiveStatus status(BackupLocation location) throws IOException, PostgresException {
-        int pending = local.queryValue(
-                        "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'"
+        String[] backlog = local.queryValue(
+                        "SELECT count(*) || ' ' || greatest(0, floor(extract(epoch FROM now() - min(modification))))"
+                                + " FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'"
                                 + " AND NOT pg_is_in_recovery() AND left(name, -6) <> ALL (string_to_array(?, ' '))",
                         String.join(" ", scripts.archivedAhead(location)))
-                .map(Integer::parseInt)
-                .orElseThrow();
-        return new ArchiveStatus(isEnabled(), pending, pending > 0 ? scripts.lastError(location) : Optional.empty());
+                .orElseThrow()
+                .split(" ", 2);
+        int pending = Integer.parseInt(backlog[0]);
+        return new ArchiveStatus(
+                isEnabled(),
+                pending,
+                pending > 0 ? scripts.lastError(location) : Optional.empty(),
+                Optional.of(Duration.ofSeconds(Long.parseLong(backlog[1]))).filter(_ -> pending > 0),
+                Optional.of(local.dataDirectory().readControlFile().systemIdentifier()));
     }
 
     private boolean isEnabled() throws PostgresException {

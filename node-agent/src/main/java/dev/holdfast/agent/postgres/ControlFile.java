@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.CRC32C;
 
 /**
  * The contents of {@code pg_control} of a stopped server. The file is parsed directly, because {@code pg_controldata}
@@ -21,6 +22,8 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
     private static final int CHECKPOINT_OFFSET = 32;
 
     private static final int TIMELINE_OFFSET = 48;
+
+    private static final int NEXT_XID_OFFSET = 64;
 
     private static final int LENGTH = 52;
 
@@ -52,6 +55,35 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
         } catch (IOException e) {
             throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the 32-bit ID of the first transaction that began after the last checkpoint. */
+    public static long readNextTransactionId(Path dataDirectory) throws IOException {
+        byte[] content = Files.readAllBytes(dataDirectory.resolve("global").resolve("pg_control"));
+        return ByteBuffer.wrap(content).order(ByteOrder.nativeOrder()).getLong(NEXT_XID_OFFSET) & 0xFFFF_FFFFL;
+    }
+
+    /**
+     * Returns the content of a control file with another system identifier and a matching checksum.
+     *
+     * @throws PostgresException if the content has no valid checksum
+     */
+    public static byte[] withSystemIdentifier(byte[] content, String identifier) throws PostgresException {
+        ByteBuffer fields = ByteBuffer.wrap(content.clone()).order(ByteOrder.nativeOrder());
+        // The checksum follows the last field, whose offset depends on the version.
+        for (int length = LENGTH; length + Integer.BYTES <= content.length; length += Integer.BYTES) {
+            if (fields.getInt(length) == checksum(content, length)) {
+                fields.putLong(0, Long.parseUnsignedLong(identifier));
+                return fields.putInt(length, checksum(fields.array(), length)).array();
+            }
+        }
+        throw new PostgresException("pg_control has no valid checksum");
+    }
+
+    private static int checksum(byte[] content, int length) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(content, 0, length);
+        return (int) checksum.getValue();
     }
 
     static ControlFile parse(byte[] content) throws PostgresException {

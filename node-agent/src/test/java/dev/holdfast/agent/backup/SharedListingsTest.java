@@ -45,8 +45,8 @@ class SharedListingsTest {
                 started.incrementAndGet();
                 return results.take().call();
             });
-    private final SharedListings listings =
-            new SharedListings(_ -> repository, now::get, System::nanoTime, Duration.ofMillis(50));
+    private final SharedListings listings = new SharedListings(
+            _ -> repository, (_, _, catalog) -> catalog, now::get, System::nanoTime, Duration.ofMillis(50));
 
     @AfterEach
     void close() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.DeleteExchange;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
@@ -25,6 +26,10 @@ public interface BackupAgentApi {
     /** Deletes the node's copy of the repository settings, unless the server still archives with them. */
     @DeleteExchange("/archive")
     ArchiveStatus removeArchive();
+
+    /** Returns up to which time the primary's WAL before the LSN, such as {@code 0/5000000}, has every commit. */
+    @GetExchange("/commit-horizon")
+    CommitHorizon commitHorizon(@RequestParam String lsn);
 
     /**
      * Returns what is known about a repository, which need not be the node's own, within 24 s. A listing that takes

@@ -3,6 +3,7 @@ package dev.holdfast.api.backup;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.policy.ConsistencyCheck;
@@ -57,11 +58,16 @@ public sealed interface JobAction {
     /** Ends the preview of a staged restore for good. Succeeds only if the data is unchanged and can be installed. */
     record ClosePreview(@NotNull UUID restore, @NotNull Map<String, String> parameters) implements JobAction {}
 
-    /** Restores into a scratch instance, checks it, deletes it, and marks the backup as verified. */
+    /**
+     * Restores into a scratch instance, checks it, deletes it, and marks the backup as verified.
+     *
+     * @param history of the cluster whose backups are read; empty if it is unknown
+     */
     record VerifyBackup(
             @NotNull @Valid RecoveryTarget target,
             @NotNull List<@NotNull @Valid ConsistencyCheck> checks,
-            @NotNull Map<String, String> parameters)
+            @NotNull Map<String, String> parameters,
+            Optional<@Valid ClusterHistory> history)
             implements JobAction {}
 
     /**
@@ -70,11 +76,13 @@ public sealed interface JobAction {
      * @param reservedTimeline the highest timeline ID that the cluster may have used
      * @param archive where the restored cluster will archive; it must be the job's location or have no backup
      * @param parameters the cluster's declared server parameters
+     * @param history of the cluster whose backups are read; empty if it is unknown
      */
     record StageRestore(
             @NotNull @Valid RecoveryTarget target,
             int reservedTimeline,
             Optional<@Valid BackupLocation> archive,
-            @NotNull Map<String, String> parameters)
+            @NotNull Map<String, String> parameters,
+            Optional<@Valid ClusterHistory> history)
             implements JobAction {}
 }

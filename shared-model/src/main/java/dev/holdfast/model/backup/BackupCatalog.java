@@ -1,6 +1,8 @@
 package dev.holdfast.model.backup;
 
 import dev.holdfast.model.postgres.Lsn;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
@@ -14,13 +16,17 @@ import java.util.TreeSet;
  * @param segmentSize in bytes
  * @param backups oldest first
  * @param histories the timelines whose history file is archived
+ * @param commits the last commits that were read from the {@link #walEnds}; a listing alone has none
+ * @param walErrors why segments at those ends could not be read
  */
 public record BackupCatalog(
         Optional<String> systemIdentifier,
         long segmentSize,
         List<Backup> backups,
         List<WalRange> wal,
-        List<Timeline> histories) {
+        List<Timeline> histories,
+        List<ArchivedCommit> commits,
+        List<String> walErrors) {
 
     public static final long DEFAULT_SEGMENT_SIZE = 16L << 20;
 
@@ -31,6 +37,43 @@ public record BackupCatalog(
         backups = List.copyOf(backups);
         wal = List.copyOf(wal);
         histories = List.copyOf(histories);
+        commits = List.copyOf(commits);
+        walErrors = List.copyOf(walErrors);
+    }
+
+    /** Creates a catalog whose WAL has not been read. */
+    public BackupCatalog(
+            Optional<String> systemIdentifier,
+            long segmentSize,
+            List<Backup> backups,
+            List<WalRange> wal,
+            List<Timeline> histories) {
+        this(systemIdentifier, segmentSize, backups, wal, histories, List.of(), List.of());
+    }
+
+    public BackupCatalog withCommits(List<ArchivedCommit> read, List<String> errors) {
+        return new BackupCatalog(systemIdentifier, segmentSize, backups, wal, histories, read, errors);
+    }
+
+    /**
+     * Returns each range at whose end a recovery can run out of WAL, newest first: the listed ranges, and their parts
+     * before a fork whose own segment is not archived.
+     */
+    public List<WalRange> walEnds() {
+        List<WalRange> ends = new ArrayList<>(wal);
+        for (Timeline history : histories) {
+            long fork = segmentOf(history.start().at());
+            if (rangeOf(history, fork).isEmpty()) {
+                rangeOf(history, fork - 1)
+                        .filter(range -> range.lastSegment() >= fork)
+                        .ifPresent(range -> ends.add(
+                                new WalRange(range.timeline(), range.firstSegment(), fork - 1, range.archivedAt())));
+            }
+        }
+        ends.sort(Comparator.comparingInt(WalRange::timeline)
+                .thenComparingLong(WalRange::lastSegment)
+                .reversed());
+        return ends;
     }
 
     public Optional<Backup> backup(String label) {
@@ -52,10 +95,15 @@ public record BackupCatalog(
         return ids;
     }
 
+    /** A history file repeats those of its ancestors, so it can take the place of one that is missing. */
     Timeline timeline(int id) {
         return histories.stream()
                 .filter(history -> history.id() == id)
                 .findFirst()
+                .or(() -> histories.stream()
+                        .filter(history -> history.forkFrom(id).isPresent())
+                        .map(history -> history.ancestor(id))
+                        .findFirst())
                 .orElseGet(() -> Timeline.withoutHistory(id));
     }
 

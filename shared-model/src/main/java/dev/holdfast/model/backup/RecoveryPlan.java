@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The backup and the WAL from which a target is restored. Recovery stops earlier if it reaches the target.
  *
  * @param timeline the timeline of the last segment
- * @param archivedUntil when the last segment was archived
+ * @param lastCommit the last commit in the segments; empty if they have none, or if it was not read
  * @param missingSegment the name of the first segment after the last one, if the archive has a gap there
  */
 public record RecoveryPlan(
@@ -19,7 +19,7 @@ public record RecoveryPlan(
         long segmentSize,
         long firstSegment,
         long lastSegment,
-        Instant archivedUntil,
+        Optional<ArchivedCommit> lastCommit,
         Optional<String> missingSegment) {
 
     /** Returns the file name of a segment of this plan. */
@@ -34,5 +34,26 @@ public record RecoveryPlan(
 
     public Lsn endLsn() {
         return new Lsn((lastSegment + 1) * segmentSize);
+    }
+
+    /** Returns a time up to which the backup and the segments certainly have every commit. */
+    public Instant archivedUntil() {
+        return lastCommit
+                .map(ArchivedCommit::time)
+                .filter(backup.startedAt()::isBefore)
+                .orElse(backup.startedAt());
+    }
+
+    /** Returns the part of this plan that has the WAL before the LSN, and at least the backup's own WAL. */
+    public RecoveryPlan endingAt(Lsn end) {
+        long last = (Math.max(end.value(), backup.stopLsn().value()) - 1) / segmentSize;
+        return new RecoveryPlan(
+                backup,
+                timeline.ancestor(timeline.ownerOf(last, segmentSize)),
+                segmentSize,
+                firstSegment,
+                last,
+                Optional.empty(),
+                Optional.empty());
     }
 }

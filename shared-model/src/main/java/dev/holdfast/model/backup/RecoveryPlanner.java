@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * Selects the backup and the WAL for a recovery target. It checks that the WAL is continuous, because PostgreSQL treats
@@ -17,9 +16,17 @@ import java.util.Set;
 public final class RecoveryPlanner {
 
     private final BackupCatalog catalog;
+    private final TimelineSelector timelines;
 
+    /** Creates a planner for a cluster whose history is unknown. */
     public RecoveryPlanner(BackupCatalog catalog) {
+        this(catalog, Optional.empty());
+    }
+
+    /** Without a history, the timeline is inferred from the repository if that is unambiguous. */
+    public RecoveryPlanner(BackupCatalog catalog, Optional<ClusterHistory> history) {
         this.catalog = catalog;
+        this.timelines = new TimelineSelector(catalog, history);
     }
 
     /**
@@ -27,7 +34,7 @@ public final class RecoveryPlanner {
      *
      * @param archiveIsGrowing whether a primary will archive its current segment first, so that the target may be after
      *     the end of the archive
-     * @throws UnrecoverableTargetException if the target cannot be reached
+     * @throws UnrecoverableTargetException if the target cannot be reached, or needs {@code timeline}
      */
     public RecoveryPlan plan(RecoveryTarget target, boolean archiveIsGrowing) throws UnrecoverableTargetException {
         if (catalog.backups().isEmpty()) {
@@ -36,40 +43,65 @@ public final class RecoveryPlanner {
         if (target.snapshot().isPresent()) {
             return planSnapshot(target.snapshot().get());
         }
-        Timeline timeline = selectTimeline(target);
+        Timeline timeline = timelines.select(target, archiveIsGrowing);
         RecoveryPlan plan = requireOwnWal(selectBackup(target, timeline), timeline);
-        boolean beyondWal = target.time()
-                        .filter(plan.archivedUntil().plusSeconds(1)::isBefore)
-                        .isPresent()
+        boolean beyondWal = target.time().filter(plan.archivedUntil()::isBefore).isPresent()
                 || target.lsn().filter(lsn -> !lsn.isBefore(plan.endLsn())).isPresent();
         if (plan.missingSegment().isPresent() && (beyondWal || target.replaysAllWal())) {
             throw new UnrecoverableTargetException(describeGap(plan) + " " + describeWindows());
         }
-        if (beyondWal && !archiveIsGrowing) {
-            throw outsideWindow(target, "after the end of the archived WAL");
+        if (beyondWal
+                && !(archiveIsGrowing && timeline.id() == timelines.current().id())) {
+            throw outsideWindow(
+                    target,
+                    target.time().isPresent()
+                            ? "after the last commit in the archived WAL"
+                            : "after the end of the archived WAL");
         }
         return plan;
     }
 
-    /** Returns the windows of the newest timeline and of those that restores abandoned, oldest first. */
+    /**
+     * Returns the windows of the cluster's timeline and of those that its restores replaced, oldest first. A backup has
+     * none until a later commit is known to be archived.
+     */
     public List<RecoveryWindow> windows() {
         List<RecoveryWindow> windows = new ArrayList<>();
-        for (Timeline timeline : branches()) {
+        for (Timeline timeline : timelines.branches()) {
             long covered = -1;
             for (Backup backup : backupsOn(timeline)) {
                 Optional<RecoveryPlan> plan =
                         catalog.lastSegmentOf(backup) > covered ? followWal(backup, timeline) : Optional.empty();
                 if (plan.isPresent()) {
                     covered = plan.get().lastSegment();
-                    windows.add(window(plan.get(), timeline));
+                    window(plan.get(), timeline).ifPresent(windows::add);
                 }
             }
         }
         return windows;
     }
 
+    /** Returns the plan that recovers the most of the cluster's timeline, or empty if no backup can be restored. */
+    public Optional<RecoveryPlan> furthestPlan() {
+        Timeline timeline = timelines.current();
+        return backupsOn(timeline).reversed().stream()
+                .flatMap(backup -> followWal(backup, timeline).stream())
+                .findFirst();
+    }
+
+    /** Returns the timeline that the cluster is on, or empty if that is ambiguous. */
+    public Optional<Integer> currentTimeline() {
+        return Optional.of(timelines.current().id())
+                .filter(_ -> timelines.findAmbiguity(true).isEmpty());
+    }
+
+    /** Describes the archived timelines that are not the cluster's, and those of its own that cannot be followed. */
+    public List<String> findTimelineProblems() {
+        return timelines.findProblems();
+    }
+
     /**
-     * Describes each backup that lacks its own WAL, and each gap in the WAL of the newest timeline.
+     * Describes each backup that lacks its own WAL, and each gap in the WAL of the cluster's timeline.
      *
      * @param continuousFrom the oldest backup after which retention keeps all WAL
      */
@@ -77,18 +109,18 @@ public final class RecoveryPlanner {
         Set<String> problems = new LinkedHashSet<>();
         for (Backup backup : catalog.backups()) {
             Timeline own = catalog.timeline(backup.timeline());
-            if (followWal(backup, own).isEmpty()) {
+            if (!backup.isCorrupt() && followWal(backup, own).isEmpty()) {
                 problems.add(describeMissingOwnWal(backup, own));
             }
         }
-        Timeline newest = catalog.timeline(catalog.timelineIds().last());
-        List<Backup> usable = backupsOn(newest);
+        Timeline current = timelines.current();
+        List<Backup> usable = backupsOn(current);
         if (usable.isEmpty()) {
-            problems.add("No backup precedes timeline " + newest.id() + "; take a full backup.");
+            problems.add("No usable backup precedes timeline " + current.id() + "; take a full backup.");
         }
         for (Backup backup : usable) {
             if (!backup.startedAt().isBefore(continuousFrom.startedAt())) {
-                followWal(backup, newest)
+                followWal(backup, current)
                         .filter(plan -> plan.missingSegment().isPresent())
                         .ifPresent(plan -> problems.add(describeGap(plan)));
             }
@@ -99,6 +131,11 @@ public final class RecoveryPlanner {
     private RecoveryPlan planSnapshot(String name) throws UnrecoverableTargetException {
         Backup backup = catalog.snapshot(name)
                 .orElseThrow(() -> new UnrecoverableTargetException("The repository has no snapshot " + name + "."));
+        if (backup.isCorrupt()) {
+            throw new UnrecoverableTargetException(
+                    "The snapshot %s is corrupt. To restore it anyway, set backup to %s, timeline to %d and lsn to %s."
+                            .formatted(name, backup.label(), backup.timeline(), backup.stopLsn()));
+        }
         RecoveryPlan plan = requireOwnWal(backup, catalog.timeline(backup.timeline()));
         return new RecoveryPlan(
                 backup,
@@ -106,47 +143,20 @@ public final class RecoveryPlanner {
                 plan.segmentSize(),
                 plan.firstSegment(),
                 catalog.lastSegmentOf(backup),
-                backup.completedAt(),
+                Optional.empty(),
                 Optional.empty());
     }
 
-    /** A time before a restore refers to the data that this restore replaced. */
-    private Timeline selectTimeline(RecoveryTarget target) throws UnrecoverableTargetException {
-        NavigableSet<Integer> ids = catalog.timelineIds();
-        if (target.timeline().isPresent() && !ids.contains(target.timeline().get())) {
-            throw new UnrecoverableTargetException(
-                    "The repository has no timeline " + target.timeline().get() + "; it has " + ids + ".");
-        }
-        return catalog.timeline(target.timeline()
-                .or(() -> target.time().flatMap(this::abandonedAfter))
-                .orElse(ids.last()));
-    }
-
-    private Optional<Integer> abandonedAfter(Instant time) {
-        return catalog.histories().stream()
-                .filter(history -> history.restoredAt().filter(time::isBefore).isPresent())
-                .map(Timeline::id)
-                .min(Comparator.naturalOrder())
-                .map(catalog.timelineIds()::lower);
-    }
-
-    private List<Timeline> branches() {
-        NavigableSet<Integer> ids = catalog.timelineIds();
-        return ids.stream()
-                .filter(id -> id.equals(ids.last())
-                        || catalog.timeline(Objects.requireNonNull(ids.higher(id)))
-                                .restoredAt()
-                                .isPresent())
-                .map(catalog::timeline)
+    private List<Backup> backupsOn(Timeline timeline) {
+        return catalog.backups().stream()
+                .filter(backup -> !backup.isCorrupt() && timeline.descendsFrom(backup))
                 .toList();
     }
 
-    private List<Backup> backupsOn(Timeline timeline) {
-        return catalog.backups().stream().filter(timeline::descendsFrom).toList();
-    }
-
     private Backup selectBackup(RecoveryTarget target, Timeline timeline) throws UnrecoverableTargetException {
-        List<Backup> candidates = backupsOn(timeline).stream()
+        List<Backup> candidates = catalog.backups().stream()
+                .filter(timeline::descendsFrom)
+                .filter(backup -> !backup.isCorrupt() || target.backup().isPresent())
                 .filter(backup ->
                         target.time().filter(backup.recoverableFrom()::isAfter).isEmpty())
                 .filter(backup -> target.lsn()
@@ -162,7 +172,7 @@ public final class RecoveryPlanner {
                                     .formatted(label, timeline.id())));
         }
         if (candidates.isEmpty()) {
-            throw outsideWindow(target, "before the end of the first backup on timeline " + timeline.id());
+            throw outsideWindow(target, "before the end of the first usable backup on timeline " + timeline.id());
         }
         if (target.restorePoint().isEmpty()) {
             return candidates.getLast();
@@ -188,25 +198,24 @@ public final class RecoveryPlanner {
         if (missing <= catalog.lastSegmentOf(backup)) {
             return Optional.empty();
         }
-        WalRange last = catalog.rangeOf(timeline, missing - 1).orElseThrow();
+        long first = catalog.segmentOf(backup.startLsn());
+        Optional<ArchivedCommit> lastCommit = catalog.commits().stream()
+                .filter(commit -> {
+                    long segment = catalog.segmentOf(commit.lsn());
+                    return first <= segment
+                            && segment < missing
+                            && timeline.ownerOf(segment, catalog.segmentSize()) == commit.timeline();
+                })
+                .max(Comparator.comparing(ArchivedCommit::lsn));
         boolean gap = hasWalAfter(timeline, missing);
         return Optional.of(new RecoveryPlan(
                 backup,
-                ancestor(timeline, last.timeline()),
+                timeline.ancestor(timeline.ownerOf(missing - 1, catalog.segmentSize())),
                 catalog.segmentSize(),
-                catalog.segmentOf(backup.startLsn()),
+                first,
                 missing - 1,
-                last.archivedAt(),
+                lastCommit,
                 gap ? Optional.of(catalog.segmentName(timeline, missing)) : Optional.empty()));
-    }
-
-    private static Timeline ancestor(Timeline timeline, int id) {
-        return new Timeline(
-                id,
-                timeline.lineage().stream()
-                        .filter(start -> start.timeline() <= id)
-                        .toList(),
-                Optional.empty());
     }
 
     private long firstMissingSegment(Backup backup, Timeline timeline) {
@@ -238,15 +247,16 @@ public final class RecoveryPlanner {
                 });
     }
 
-    private static RecoveryWindow window(RecoveryPlan plan, Timeline timeline) {
-        Instant from = plan.backup().recoverableFrom();
-        return new RecoveryWindow(
-                timeline.id(),
-                from,
-                plan.archivedUntil().isAfter(from) ? plan.archivedUntil() : from,
-                plan.backup().stopLsn(),
-                plan.endLsn(),
-                plan.missingSegment());
+    /** The times before a restore belong to the window of the timeline that it replaced. */
+    private static Optional<RecoveryWindow> window(RecoveryPlan plan, Timeline timeline) {
+        Instant from = timeline.restores().stream()
+                .map(Timeline.Restore::at)
+                .reduce(plan.backup().recoverableFrom(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        return plan.lastCommit()
+                .map(ArchivedCommit::time)
+                .filter(until -> !until.isBefore(from))
+                .map(until -> new RecoveryWindow(
+                        timeline.id(), from, until, plan.backup().stopLsn(), plan.endLsn(), plan.missingSegment()));
     }
 
     private String describeMissingOwnWal(Backup backup, Timeline timeline) {

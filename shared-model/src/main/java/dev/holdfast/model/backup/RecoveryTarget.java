@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param restorePoint a name that was passed to {@code pg_create_restore_point}
  * @param snapshot restores the state at the end of this snapshot
  * @param backup the label of the backup to start from; default: the best one for the target
- * @param timeline default: the timeline that the cluster was on at {@code time}, or else the newest
+ * @param timeline default: the timeline that the cluster was on at {@code time}, or else that of its primary;
+ *     required if that is ambiguous
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)

@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * A period to which a cluster can be restored, because a backup and all WAL after it are in the repository.
  *
- * @param until when the last segment was archived. A target time must also precede the last archived commit
+ * @param from the earliest target time: the end of the backup, or the restore that started this history if that is later
+ * @param until the latest target time, which is that of the last archived commit
  * @param missingSegment the segment whose absence ends the window; empty if the window extends to the end of the archive
  */
 public record RecoveryWindow(

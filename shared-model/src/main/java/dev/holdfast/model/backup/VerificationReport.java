@@ -1,6 +1,7 @@
 package dev.holdfast.model.backup;
 
 import dev.holdfast.model.postgres.Lsn;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,10 +14,11 @@ import java.util.Optional;
  * @param restoreDuration the time until the restored database was open; empty if it never was
  * @param duration the total time, including the checks
  * @param reachedLsn where recovery ended
- * @param archivedUntil when the last segment that was available for recovery was archived
+ * @param archivedUntil the WAL that was available for recovery had every commit up to this time
  * @param checks what passed, or was skipped and why
  * @param problems what failed; empty if the verification passed
  */
+@RecordBuilder
 public record VerificationReport(
         Instant startedAt,
         Optional<String> backup,
@@ -25,7 +27,8 @@ public record VerificationReport(
         Optional<Lsn> reachedLsn,
         Optional<Instant> archivedUntil,
         List<String> checks,
-        List<String> problems) {
+        List<String> problems)
+        implements VerificationReportBuilder.With {
 
     public VerificationReport {
         checks = List.copyOf(checks);

@@ -51,10 +51,31 @@ final class Catalogs {
         for (long fork : forks) {
             lineage.add(new Timeline.Start(lineage.size() + 1, within(fork)));
         }
-        return new Timeline(lineage.size(), lineage, restoredAt);
+        return new Timeline(
+                lineage.size(),
+                lineage,
+                restoredAt.map(at -> new Timeline.Restore(lineage.size(), at, Optional.empty())).stream()
+                        .toList());
     }
 
     static RecoveryPlanner planner(List<Backup> backups, List<WalRange> wal, Timeline... histories) {
-        return new RecoveryPlanner(new BackupCatalog(Optional.of("1"), SIZE, backups, wal, List.of(histories)));
+        return new RecoveryPlanner(catalog(backups, wal, histories));
+    }
+
+    /** Plans for a cluster whose primary is on the last of the timelines. */
+    static RecoveryPlanner planner(BackupCatalog catalog, Timeline primary) {
+        return new RecoveryPlanner(
+                catalog, Optional.of(new ClusterHistory(primary.lineage(), primary.id(), Optional.of("1"))));
+    }
+
+    /** Each range ends with a commit at the time of its upload. */
+    static BackupCatalog catalog(List<Backup> backups, List<WalRange> wal, Timeline... histories) {
+        return new BackupCatalog(Optional.of("1"), SIZE, backups, wal, List.of(histories))
+                .withCommits(
+                        wal.stream()
+                                .map(range -> new ArchivedCommit(
+                                        range.timeline(), within(range.lastSegment()), range.archivedAt()))
+                                .toList(),
+                        List.of());
     }
 }

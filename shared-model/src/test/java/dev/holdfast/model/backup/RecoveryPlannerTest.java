@@ -24,6 +24,10 @@ class RecoveryPlannerTest {
         return LATEST.withTime(Optional.of(time));
     }
 
+    private static RecoveryPlanner onTimeline(Timeline primary, WalRange... wal) {
+        return planner(Catalogs.catalog(BACKUPS, List.of(wal), primary), primary);
+    }
+
     @Test
     void selectsNewestBackupThatEndedBeforeTarget() throws Exception {
         assertThat(CONTINUOUS.plan(LATEST, false).backup().label()).isEqualTo("B");
@@ -51,8 +55,9 @@ class RecoveryPlannerTest {
     @Test
     void rejectsTargetOutsideWindow() throws Exception {
         assertThatThrownBy(() -> CONTINUOUS.plan(at(minute(1)), true))
-                .hasMessageContainingAll("before the end of the first backup", "00:01:51Z to 2026-01-01T00:09:00Z");
-        assertThatThrownBy(() -> CONTINUOUS.plan(at(minute(10)), false)).hasMessageContaining("after the end");
+                .hasMessageContainingAll(
+                        "before the end of the first usable backup", "00:01:51Z to 2026-01-01T00:09:00Z");
+        assertThatThrownBy(() -> CONTINUOUS.plan(at(minute(10)), false)).hasMessageContaining("after the last commit");
         assertThatThrownBy(() -> CONTINUOUS.plan(LATEST.withLsn(Optional.of(within(10))), false))
                 .hasMessageContaining("after the end");
         assertThat(CONTINUOUS.plan(at(minute(10)), true).lastSegment()).isEqualTo(9);
@@ -87,7 +92,7 @@ class RecoveryPlannerTest {
 
     @Test
     void ignoresWalThatFormerPrimaryArchivedBeyondFork() throws Exception {
-        RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 9), wal(2, 4, 5)), timeline(Optional.empty(), 4));
+        RecoveryPlanner planner = onTimeline(timeline(Optional.empty(), 4), wal(1, 1, 9), wal(2, 4, 5));
 
         assertThat(planner.plan(LATEST, false).segmentNames())
                 .containsExactly(
@@ -99,8 +104,8 @@ class RecoveryPlannerTest {
 
     @Test
     void endsBeforeForkIfNewTimelineHasNoWalYet() throws Exception {
-        RecoveryPlan plan = planner(BACKUPS, List.of(wal(1, 1, 9)), timeline(Optional.empty(), 8))
-                .plan(LATEST, false);
+        RecoveryPlan plan =
+                onTimeline(timeline(Optional.empty(), 8), wal(1, 1, 9)).plan(LATEST, false);
 
         assertThat(plan.timeline().id()).isEqualTo(1);
         assertThat(plan.lastSegment()).isEqualTo(7);
@@ -130,7 +135,7 @@ class RecoveryPlannerTest {
     @Test
     void followsHistoryWhoseSwitchPointsDecrease() throws Exception {
         RecoveryPlanner planner =
-                planner(BACKUPS, List.of(wal(1, 1, 7), wal(2, 8, 9), wal(3, 4, 12)), timeline(Optional.empty(), 8, 4));
+                onTimeline(timeline(Optional.empty(), 8, 4), wal(1, 1, 7), wal(2, 8, 9), wal(3, 4, 12));
 
         RecoveryPlan plan = planner.plan(LATEST, false);
 
@@ -159,5 +164,40 @@ class RecoveryPlannerTest {
                 .hasSize(1);
         assertThatThrownBy(() -> planner.plan(LATEST.withSnapshot(Optional.of("v2")), false))
                 .hasMessageContaining("no snapshot v2");
+    }
+
+    @Test
+    void windowEndsAtLastCommitRatherThanUpload() {
+        BackupCatalog catalog = Catalogs.catalog(BACKUPS, List.of(wal(1, 1, 9)))
+                .withCommits(List.of(new ArchivedCommit(1, within(7), minute(7))), List.of());
+        RecoveryPlanner planner = new RecoveryPlanner(catalog);
+
+        assertThat(planner.windows()).extracting(RecoveryWindow::until).containsExactly(minute(7));
+        assertThatThrownBy(() -> planner.plan(at(minute(7).plusNanos(1000)), false))
+                .hasMessageContaining("after the last commit");
+    }
+
+    @Test
+    void hasNoWindowIfContentOfWalIsUnknown() throws Exception {
+        RecoveryPlanner planner = new RecoveryPlanner(
+                Catalogs.catalog(BACKUPS, List.of(wal(1, 1, 9))).withCommits(List.of(), List.of("unreadable")));
+
+        assertThat(planner.windows()).isEmpty();
+        assertThat(planner.plan(LATEST, false).archivedUntil())
+                .isEqualTo(BACKUPS.getLast().startedAt());
+    }
+
+    @Test
+    void usesCorruptBackupOnlyIfTargetNamesIt() throws Exception {
+        Backup corrupt =
+                backup("B", 1, 6).withIntegrity(BackupIntegrity.CORRUPT).withSnapshot(Optional.of("v1"));
+        RecoveryPlanner planner = planner(List.of(backup("A", 1, 2), corrupt), List.of(wal(1, 1, 9)));
+
+        assertThat(planner.plan(LATEST, false).backup().label()).isEqualTo("A");
+        assertThat(planner.plan(LATEST.withBackup(Optional.of("B")), false).backup())
+                .isEqualTo(corrupt);
+        assertThatThrownBy(() -> planner.plan(LATEST.withSnapshot(Optional.of("v1")), false))
+                .hasMessageContaining("corrupt");
+        assertThat(planner(List.of(corrupt), List.of(wal(1, 1, 9))).windows()).isEmpty();
     }
 }

@@ -9,7 +9,6 @@ import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
 import dev.holdfast.model.backup.Backup;
-import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -108,23 +107,25 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
                 .orElseGet(() -> check(CheckType.LAG, Status.UNKNOWN, "The agents do not report the lag."));
     }
 
-    public Check backups(Instant now, List<Backup> backups, List<RecoveryWindow> windows, List<String> problems) {
-        Optional<Instant> newest = backups.stream().map(Backup::completedAt).max(Comparator.naturalOrder());
-        Optional<Instant> until = windows.stream().map(RecoveryWindow::until).max(Comparator.naturalOrder());
+    /** Judges the backups of a restore step. {@code until} is the time up to which every commit is archived. */
+    public Check backups(Instant now, List<Backup> backups, Optional<Instant> until, List<String> problems) {
+        Optional<Instant> newest = backups.stream()
+                .filter(backup -> !backup.isCorrupt())
+                .map(Backup::completedAt)
+                .max(Comparator.naturalOrder());
         String reported = problems.isEmpty() ? "" : " Problems: " + String.join("; ", problems);
         if (newest.isEmpty() || until.isEmpty()) {
             return check(CheckType.BACKUP_AGE, Status.NOT_READY, "No restorable backup was found." + reported);
         }
         Duration age = Duration.between(newest.get(), now);
-        Duration archiveAge = Duration.between(until.get(), now);
+        Duration archiveAge = Duration.between(until.get().isBefore(now) ? until.get() : now, now);
         DrPlanDeclaration.Objectives objectives = plan.objectives();
-        // The archive of an idle database ages as well, so this is a risk and no proof of loss.
         boolean backupIsOld = age.compareTo(objectives.backupAge()) > 0;
         boolean archiveIsOld = archiveAge.compareTo(objectives.rpo()) > 0;
         return check(
                 CheckType.BACKUP_AGE,
                 backupIsOld || archiveIsOld || !problems.isEmpty() ? Status.AT_RISK : Status.READY,
-                "The newest backup is %s old, %s the limit of %s. The newest archived WAL is %s old, %s the RPO of %s.%s"
+                "The newest backup is %s old, %s the limit of %s. A restore would lose up to %s of commits, %s the RPO of %s.%s"
                         .formatted(
                                 Durations.format(age),
                                 backupIsOld ? "which exceeds" : "within",

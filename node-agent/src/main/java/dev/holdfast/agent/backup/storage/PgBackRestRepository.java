@@ -317,7 +317,8 @@ final class PgBackRestRepository implements Repository {
                 "restore",
                 "--set=" + backup.label(),
                 "--pg1-path=" + target,
-                "--type=none",
+                // With "none", pgBackRest 2.55.1 rejects a backup that the highest timeline does not descend from.
+                "--type=immediate",
                 // Otherwise tablespaces are restored to their original locations.
                 "--tablespace-map-all=" + target.resolveSibling("tablespaces"));
         try {

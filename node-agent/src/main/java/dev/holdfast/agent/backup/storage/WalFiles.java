@@ -35,8 +35,6 @@ public final class WalFiles {
     static Timeline timeline(String fileName, String content) throws PostgresException {
         long id = WalDirectory.timelineOf(fileName);
         return new Timeline(
-                Math.toIntExact(id),
-                TimelineHistory.parse(id, content).lineage(),
-                TimelineHistory.restoredAt(id, content));
+                Math.toIntExact(id), TimelineHistory.parse(id, content).lineage(), TimelineHistory.restores(content));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres.clone;
 
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
@@ -44,6 +45,15 @@ public final class StagedRestore {
     /** Declares the recovered and cleanly stopped database complete. */
     public void markStaged(UUID id) throws IOException {
         DurableFile.write(stagedData().resolve(MARKER), markerContent(id));
+    }
+
+    /** Records in the history file of the recovered database which timeline it takes the place of. */
+    public void recordReplacedTimeline(long replaced) throws IOException, PostgresException {
+        long timeline = ControlFile.read(stagedData()).timeline();
+        Path history = stagedData().resolve("pg_wal").resolve(TimelineHistory.fileName(timeline));
+        String content = Files.readString(history, StandardCharsets.ISO_8859_1)
+                + TimelineHistory.replacementComment(timeline, replaced);
+        DurableFile.replaceContent(history, content.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     public boolean isStaged(UUID id) throws PostgresException {
@@ -121,11 +131,12 @@ public final class StagedRestore {
                 DurableFile.write(copy.resolve(name), "");
             }
         }
+        restored.disableInheritedCommands(settings.configuration().isEmpty());
         restored.markCloned(settings.node(), Optional.empty());
         long timeline = restored.readControlFile().timeline();
         Path history = copy.resolve("pg_wal").resolve(TimelineHistory.fileName(timeline));
         String content = new String(Files.readAllBytes(history), StandardCharsets.ISO_8859_1);
-        if (TimelineHistory.restoredAt(timeline, content).isEmpty()) {
+        if (TimelineHistory.restores(content).stream().noneMatch(restore -> restore.timeline() == timeline)) {
             DurableFile.replaceContent(
                     history,
                     (content + TimelineHistory.restoreComment(timeline, now)).getBytes(StandardCharsets.ISO_8859_1));

@@ -10,15 +10,20 @@ import dev.holdfast.model.replication.FencingToken;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +43,8 @@ public final class DataDirectory {
     private static final String CLONED_BY = "holdfast.cloned-by";
 
     private static final int CLONED_BY_FIELDS = 3;
+
+    private static final int FIRST_VERSION_WITH_ARCHIVE_LIBRARY = 15;
 
     /** Base backups omit files with this prefix. */
     private static final String STORAGE_PROBE = "pgsql_tmp.holdfast.probe";
@@ -216,6 +223,48 @@ public final class DataDirectory {
             }
             return path;
         });
+    }
+
+    /**
+     * Keeps a restored database from running the archiving and recovery commands of its source, which would write to or
+     * delete from the source's archive. Only the managed settings can set them again.
+     *
+     * @param hasInheritedFiles whether {@code postgresql.conf} and its includes may have come from the backup
+     */
+    public void disableInheritedCommands(boolean hasInheritedFiles) throws PostgresException {
+        Map<String, String> disabled = new TreeMap<>(Map.of(
+                "archive_mode",
+                "off",
+                "archive_command",
+                "",
+                "archive_cleanup_command",
+                "",
+                "recovery_end_command",
+                ""));
+        if (majorVersion() >= FIRST_VERSION_WITH_ARCHIVE_LIBRARY) {
+            disabled.put("archive_library", "");
+        }
+        if (Files.exists(path.resolve(SettingOverrides.FILE))) {
+            new SettingOverrides(this).remove(List.copyOf(disabled.keySet()));
+        }
+        if (hasInheritedFiles) {
+            List<String> lines = new ArrayList<>();
+            lines.add(
+                    "# Added by the Holdfast node-agent, so that restored data does not use the archive of its source.");
+            disabled.forEach((name, value) -> lines.add(name + " = " + ManagedSettings.quote(value)));
+            // The last entry for a setting wins, so these override every earlier include.
+            lines.add(ManagedSettings.INCLUDE);
+            Path main = configuration.resolve("postgresql.conf");
+            runFileOperation("disable the inherited archiving settings", () -> {
+                String content = Stream.concat(
+                                Files.readAllLines(main, StandardCharsets.ISO_8859_1).stream()
+                                        .filter(line -> !lines.contains(line.strip())),
+                                lines.stream())
+                        .collect(Collectors.joining("\n", "", "\n"));
+                DurableFile.replaceContent(main, content.getBytes(StandardCharsets.ISO_8859_1));
+                return path;
+            });
+        }
     }
 
     /** Returns whether the managed settings on disk equal these. */

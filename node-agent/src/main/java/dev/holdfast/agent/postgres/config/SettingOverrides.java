@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -75,6 +76,14 @@ public final class SettingOverrides {
         } catch (IOException e) {
             throw new PostgresException("Cannot remove " + names + " from " + file + ": " + e, e);
         }
+    }
+
+    /** Removes what an earlier recovery, or the tool that restored the files, has set. The file must exist. */
+    public void removeRecoverySettings() throws PostgresException {
+        List<String> names = new ArrayList<>(RECOVERY_TARGETS);
+        names.addAll(
+                List.of(RESTORE_COMMAND, "recovery_target_action", "recovery_target_timeline", "primary_conninfo"));
+        remove(names);
     }
 
     /** A setting is the user's until the agent has written it, as in a server that is being adopted. */

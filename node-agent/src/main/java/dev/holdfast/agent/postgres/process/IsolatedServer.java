@@ -22,8 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * A temporary server on a restored copy of the data. It ignores the copy's own configuration, and cannot archive WAL,
@@ -32,8 +30,6 @@ import java.util.regex.Pattern;
 public final class IsolatedServer implements AutoCloseable {
 
     private static final int LOG_LINES = 8;
-    private static final int STOP_MESSAGE_LINES = 40;
-    private static final Pattern STOP_MESSAGE = Pattern.compile("recovery stopping .*?(?= / |$)");
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private static final String ISOLATION = """
@@ -191,14 +187,25 @@ public final class IsolatedServer implements AutoCloseable {
                 .replace("\\", "\\\\")
                 .replace("'", "''")
                 .replace("\n", "\\n");
-        Path script = stateFile(".sql");
         // The first statement fails if the role exists.
-        DurableFile.write(script, """
+        runSingleUser("set up the role " + role, """
                 CREATE ROLE %1$s
                 SET exit_on_error = on
                 ALTER ROLE %1$s SUPERUSER LOGIN PASSWORD E'%2$s' VALID UNTIL 'infinity'
                 UPDATE pg_catalog.pg_subscription SET subenabled = false WHERE %3$s
                 """.formatted(role, password, disableSubscriptions));
+    }
+
+    /**
+     * Runs statements, one per line, on the stopped copy as its bootstrap superuser.
+     *
+     * @param purpose a phrase for the error, such as {@code "list the databases"}
+     * @throws PostgresException if the server fails, or a statement does after {@code SET exit_on_error = on}
+     */
+    public void runSingleUser(String purpose, String statements)
+            throws IOException, PostgresException, InterruptedException {
+        Path script = stateFile(".sql");
+        DurableFile.write(script, statements);
         try {
             Process single = PostgresBinaries.processBuilder(
                             command(List.of("--single"), "-c", "default_transaction_read_only=off", "template1"))
@@ -208,8 +215,8 @@ public final class IsolatedServer implements AutoCloseable {
                     .start();
             process = Optional.of(single);
             if (single.waitFor() != 0) {
-                throw new PostgresException("Cannot set up the role " + role + " in the restored database: "
-                        + new ServerLog(logFile()).tail(LOG_LINES));
+                throw new PostgresException(
+                        "Cannot " + purpose + " in the restored database: " + new ServerLog(logFile()).tail(LOG_LINES));
             }
         } finally {
             Files.deleteIfExists(script);
@@ -240,15 +247,6 @@ public final class IsolatedServer implements AutoCloseable {
         arguments.addAll(List.of("-D", data().toString(), "-c", "config_file=" + directory.resolve("postgresql.conf")));
         arguments.addAll(List.of(options));
         return binaries.commandLine("postgres", arguments);
-    }
-
-    /** Returns the server's statement of where recovery stopped, or empty if it replayed all WAL. */
-    public Optional<String> stopMessage() {
-        return STOP_MESSAGE
-                .matcher(new ServerLog(logFile()).tail(STOP_MESSAGE_LINES))
-                .results()
-                .map(MatchResult::group)
-                .findFirst();
     }
 
     private String quotedRole() {

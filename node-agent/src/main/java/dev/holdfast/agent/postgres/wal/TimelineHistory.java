@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The ancestors of a timeline, oldest first, with their switch points. */
 public record TimelineHistory(long timeline, List<Fork> forks) {
@@ -18,6 +21,11 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
     public TimelineHistory {
         forks = List.copyOf(forks);
     }
+
+    private static final Pattern RESTORE_COMMENT =
+            Pattern.compile("(?m)^# Holdfast restored timeline (\\d+) at (\\S+)$");
+    private static final Pattern REPLACEMENT_COMMENT =
+            Pattern.compile("(?m)^# Holdfast timeline (\\d+) replaces timeline (\\d+)$");
 
     /** The first timeline, which has no history. */
     public static final long FIRST = 1;
@@ -90,19 +98,43 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
 
     /** Returns the comment for a history file that records when a restore made this the cluster's timeline. */
     public static String restoreComment(long timeline, Instant at) {
-        return restoreCommentPrefix(timeline) + at + "\n";
+        return "# Holdfast restored timeline " + timeline + " at " + at + "\n";
     }
 
-    /** Returns the time in the {@link #restoreComment} of the timeline, or empty if the file has none. */
-    public static Optional<Instant> restoredAt(long timeline, String content) {
-        String prefix = restoreCommentPrefix(timeline);
-        return content.lines()
-                .filter(line -> line.startsWith(prefix))
-                .map(line -> Instant.parse(line.substring(prefix.length())))
-                .findFirst();
+    /** Returns the comment for a history file that records which timeline a restore replaces. */
+    public static String replacementComment(long timeline, long replaced) {
+        return "# Holdfast timeline " + timeline + " replaces timeline " + replaced + "\n";
     }
 
-    private static String restoreCommentPrefix(long timeline) {
-        return "# Holdfast restored timeline " + timeline + " at ";
+    /** Returns the restores in the comments of a history file, which PostgreSQL copies to those of its descendants. */
+    public static List<Timeline.Restore> restores(String content) {
+        Map<String, Integer> replaced = REPLACEMENT_COMMENT
+                .matcher(content)
+                .results()
+                .collect(Collectors.toMap(
+                        line -> line.group(1), line -> Integer.valueOf(line.group(2)), (_, last) -> last));
+        return RESTORE_COMMENT
+                .matcher(content)
+                .results()
+                .map(line -> new Timeline.Restore(
+                        Integer.parseInt(line.group(1)),
+                        Instant.parse(line.group(2)),
+                        Optional.ofNullable(replaced.get(line.group(1)))))
+                .toList();
+    }
+
+    /** Returns the content of a history file for the timeline. */
+    public static String format(Timeline timeline) {
+        StringBuilder content = new StringBuilder();
+        List<Timeline.Start> lineage = timeline.lineage();
+        for (int index = 1; index < lineage.size(); index++) {
+            content.append(lineage.get(index - 1).timeline() + "\t"
+                    + lineage.get(index).at() + "\tunknown reason\n");
+        }
+        for (Timeline.Restore restore : timeline.restores()) {
+            restore.replaced().ifPresent(replaced -> content.append(replacementComment(restore.timeline(), replaced)));
+            content.append(restoreComment(restore.timeline(), restore.at()));
+        }
+        return content.toString();
     }
 }

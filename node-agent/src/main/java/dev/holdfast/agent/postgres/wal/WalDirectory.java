@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -112,6 +113,20 @@ public final class WalDirectory {
                 .filter(name -> compareSegment(name, from.value(), segmentSize) >= 0
                         && compareSegment(name, end.value(), segmentSize) <= 0)
                 .toList();
+    }
+
+    /**
+     * Scans the segment that contains the position for the first commit from there on. The server may be running.
+     *
+     * @throws PostgresException if that segment was removed or cannot be read
+     */
+    public SegmentScan findCommit(Lsn from, long segmentSize) throws PostgresException {
+        // Older segments may be removed during the scan.
+        List<String> remaining = segments().stream()
+                .filter(name -> compareSegment(name, from.value(), segmentSize) >= 0)
+                .sorted(Comparator.comparing(name -> name.substring(TIMELINE_DIGITS)))
+                .toList();
+        return SegmentScan.of(directory, remaining, from, Instant.MIN);
     }
 
     /** Returns whether a complete record starts at the position. */

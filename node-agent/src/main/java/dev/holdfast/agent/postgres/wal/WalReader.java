@@ -9,6 +9,8 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +46,30 @@ final class WalReader implements AutoCloseable {
 
     private static final int COMMIT_PREPARED = 0x30;
 
+    private static final int PREPARE = 0x10;
+
+    private static final int ABORT_PREPARED = 0x40;
+
+    /** The offset of the time in the data of a prepare record. In the other records it comes first. */
+    private static final int PREPARED_AT_OFFSET = 16;
+
+    /** Enough for the headers of a record without block references, and the time in its data. */
+    private static final int RECORD_PREFIX_SIZE = 64;
+
+    /** The IDs of the headers that can precede a record's data (xlogrecord.h). */
+    private static final int DATA_SHORT = 255;
+
+    private static final int DATA_LONG = 254;
+
+    private static final int ORIGIN = 253;
+
+    private static final Instant POSTGRES_EPOCH = Instant.parse("2000-01-01T00:00:00Z");
+
     private static final int ALIGNMENT = 8;
+
+    private static final int MIN_PAGE_SIZE = 1 << 10;
+
+    private static final int MAX_PAGE_SIZE = 1 << 16;
 
     private static final int PAGE_HEADER_SIZE = 24;
 
@@ -64,6 +89,9 @@ final class WalReader implements AutoCloseable {
 
     private static final int LONG_HEADER = 0x2;
 
+    /** Marks a page that was written after a crash, in place of the lost rest of a record. */
+    private static final int OVERWRITES_CONTINUATION = 0x8;
+
     private final Path directory;
     private final List<String> segments;
     private final int segmentSize;
@@ -75,6 +103,7 @@ final class WalReader implements AutoCloseable {
     private @Nullable FileChannel openChannel;
     private String openName = "";
     private long pageAddress = -1;
+    private long requestedPage = -1;
 
     private WalReader(Path directory, List<String> segments, int segmentSize, int pageSize) {
         this.directory = directory;
@@ -108,6 +137,70 @@ final class WalReader implements AutoCloseable {
         return withReader(directory, segments, reader -> reader.isWritten(end.value() - 1));
     }
 
+    /** Implements {@link SegmentScan#of}. */
+    static SegmentScan scanSegment(Path directory, List<String> segments, Lsn from, Instant limit)
+            throws PostgresException {
+        return withReader(directory, segments, reader -> reader.scanSegment(from, limit));
+    }
+
+    private SegmentScan scanSegment(Lsn from, Instant limit) throws IOException {
+        long segmentEnd = (from.value() / segmentSize + 1) * segmentSize;
+        long end = skipContinuation(segmentEnd - segmentSize, segmentEnd);
+        Optional<SegmentScan.Commit> last = Optional.empty();
+        Optional<Long> previous = Optional.empty();
+        while (end < segmentEnd) {
+            Optional<WalRecord> found = nextRecord(end, previous);
+            if (found.isEmpty()) {
+                boolean isOverwritten = requestedPage > end
+                        && requestedPage == pageAddress
+                        && (page.getShort(PAGE_FLAGS_OFFSET) & OVERWRITES_CONTINUATION) != 0;
+                if (isOverwritten) {
+                    end = requestedPage;
+                    continue;
+                }
+                boolean isContinued = segments.stream()
+                        .noneMatch(each -> WalDirectory.compareSegment(each, requestedPage, segmentSize) == 0);
+                return new SegmentScan(
+                        last,
+                        Optional.empty(),
+                        new Lsn(end),
+                        isContinued ? SegmentScan.Ending.CONTINUED : SegmentScan.Ending.INVALID_RECORD);
+            }
+            WalRecord record = found.get();
+            previous = Optional.of(record.recordStart());
+            end = record.isSwitch() ? Math.max(segmentEnd, record.end()) : alignUp(record.end());
+            Optional<Instant> time = record.transactionTime().filter(_ -> record.recordStart() >= from.value());
+            if (time.isPresent()) {
+                SegmentScan.Commit commit = new SegmentScan.Commit(
+                        new Lsn(record.recordStart()),
+                        new Lsn(record.end()),
+                        last.map(SegmentScan.Commit::time)
+                                .filter(time.get()::isBefore)
+                                .orElse(time.get()));
+                if (commit.time().isAfter(limit)) {
+                    return new SegmentScan(last, Optional.of(commit), new Lsn(end), SegmentScan.Ending.COMPLETE);
+                }
+                last = Optional.of(commit);
+            }
+        }
+        return new SegmentScan(last, Optional.empty(), new Lsn(end), SegmentScan.Ending.COMPLETE);
+    }
+
+    /** Returns the position after the rest of a record that began in an earlier segment. */
+    private long skipContinuation(long segmentStart, long segmentEnd) throws IOException {
+        long address = segmentStart;
+        while (address < segmentEnd
+                && loadPage(address)
+                && (page.getShort(PAGE_FLAGS_OFFSET) & CONTINUES_RECORD) != 0) {
+            long rest = headerSize() + alignUp(Integer.toUnsignedLong(page.getInt(REMAINING_LENGTH_OFFSET)));
+            if (rest < page.capacity()) {
+                return address + rest;
+            }
+            address += page.capacity();
+        }
+        return address;
+    }
+
     private boolean isWritten(long position) throws IOException {
         if (!loadPage(position)) {
             return false;
@@ -137,8 +230,11 @@ final class WalReader implements AutoCloseable {
         ByteBuffer header = ByteBuffer.allocate(LONG_PAGE_HEADER_SIZE).order(ByteOrder.nativeOrder());
         try (FileChannel any = FileChannel.open(directory.resolve(segments.getFirst()), StandardOpenOption.READ)) {
             fill(any, header, 0);
-            try (WalReader reader = new WalReader(
-                    directory, segments, header.getInt(SEGMENT_SIZE_OFFSET), header.getInt(PAGE_SIZE_OFFSET))) {
+            int pageSize = header.getInt(PAGE_SIZE_OFFSET);
+            if (pageSize < MIN_PAGE_SIZE || pageSize > MAX_PAGE_SIZE) {
+                throw new IOException("the header of segment " + segments.getFirst() + " is damaged");
+            }
+            try (WalReader reader = new WalReader(directory, segments, header.getInt(SEGMENT_SIZE_OFFSET), pageSize)) {
                 return operation.apply(reader);
             }
         } catch (IOException | IllegalArgumentException | ArithmeticException e) {
@@ -146,8 +242,24 @@ final class WalReader implements AutoCloseable {
         }
     }
 
-    /** The position and type of a WAL record. */
-    private record WalRecord(long recordStart, int resourceManager, int info, long end) {
+    /** The position, type and first bytes of a WAL record. */
+    private record WalRecord(long recordStart, int resourceManager, int info, long end, ByteBuffer prefix) {
+
+        /** Returns the time of a commit, a prepare, or the rollback of a prepared transaction (xact.h). */
+        Optional<Instant> transactionTime() {
+            int kind = info & XACT_OPMASK;
+            if (!isCommit() && !(resourceManager == RM_XACT_ID && (kind == PREPARE || kind == ABORT_PREPARED))) {
+                return Optional.empty();
+            }
+            int offset = RECORD_HEADER_SIZE;
+            int id;
+            do {
+                id = prefix.get(offset) & 0xFF;
+                offset += 1 + (id == DATA_SHORT ? Byte.BYTES : id == ORIGIN ? Short.BYTES : Integer.BYTES);
+            } while (id != DATA_SHORT && id != DATA_LONG);
+            long micros = prefix.getLong(offset + (kind == PREPARE ? PREPARED_AT_OFFSET : 0));
+            return Optional.of(POSTGRES_EPOCH.plus(micros, ChronoUnit.MICROS));
+        }
 
         boolean isCommit() {
             int kind = info & XACT_OPMASK;
@@ -199,7 +311,7 @@ final class WalReader implements AutoCloseable {
 
     /** Returns the record, or empty if no complete record starts at the position. */
     private Optional<WalRecord> readRecord(long start, Optional<Long> previous) throws IOException {
-        byte[] header = new byte[RECORD_HEADER_SIZE];
+        byte[] header = new byte[RECORD_PREFIX_SIZE];
         ByteBuffer fields = ByteBuffer.wrap(header).order(ByteOrder.nativeOrder());
         CRC32C checksum = new CRC32C();
         loadPage(start);
@@ -222,7 +334,8 @@ final class WalReader implements AutoCloseable {
             int offset = offsetInPage(position);
             int chunkLength = Math.min(length - done, page.capacity() - offset);
             int headerBytes = Math.max(0, Math.min(chunkLength, RECORD_HEADER_SIZE - done));
-            page.get(offset, header, Math.min(done, RECORD_HEADER_SIZE), headerBytes);
+            int copied = Math.min(done, RECORD_PREFIX_SIZE);
+            page.get(offset, header, copied, Math.min(chunkLength, RECORD_PREFIX_SIZE - copied));
             checksum.update(bytes, offset + headerBytes, chunkLength - headerBytes);
             done += chunkLength;
             position += chunkLength;
@@ -232,13 +345,15 @@ final class WalReader implements AutoCloseable {
                 && previous.filter(before -> before != fields.getLong(PREVIOUS_LSN_OFFSET))
                         .isEmpty();
         return valid
-                ? Optional.of(new WalRecord(start, header[RMGR_ID_OFFSET] & 0xFF, header[INFO_OFFSET] & 0xFF, position))
+                ? Optional.of(new WalRecord(
+                        start, header[RMGR_ID_OFFSET] & 0xFF, header[INFO_OFFSET] & 0xFF, position, fields))
                 : Optional.empty();
     }
 
     /** Loads the page with the position. Returns false if it is missing, or a stale page of a recycled segment. */
     private boolean loadPage(long position) throws IOException {
         long address = position - position % page.capacity();
+        requestedPage = address;
         if (address == pageAddress) {
             return true;
         }

@@ -48,6 +48,7 @@ class ScopeAuthorizationTest {
             "POST /api/v1/agent/reload",
             "PUT /api/v1/agent/archive",
             "DELETE /api/v1/agent/archive",
+            "GET /api/v1/agent/commit-horizon",
             "POST /api/v1/agent/catalog",
             "POST /api/v1/agent/listing",
             "GET /api/v1/agent/jobs",

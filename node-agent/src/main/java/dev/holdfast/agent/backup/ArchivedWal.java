@@ -1,0 +1,98 @@
+package dev.holdfast.agent.backup;
+
+import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.SegmentScan;
+import dev.holdfast.model.postgres.Lsn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.LongFunction;
+
+/** Fetches segments from a repository into a temporary directory, and scans them for commits. Not thread-safe. */
+final class ArchivedWal implements AutoCloseable {
+
+    private static final String PREFIX = "fetched-";
+    private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(2);
+
+    private final PostgresBinaries binaries;
+    private final Path directory;
+    private final long segmentSize;
+
+    /** {@code data} is a data directory of the same database, of which only the control file is read. */
+    ArchivedWal(LocalServer local, PostgresBinaries binaries, Repository repository, Path data, long segmentSize)
+            throws IOException, PostgresException {
+        String script = repository.restoreScript(data);
+        this.binaries = binaries;
+        this.directory = local.settings().backupDirectory().resolve(PREFIX + UUID.randomUUID());
+        this.segmentSize = segmentSize;
+        binaries.createDirectory(directory);
+        DurableFile.write(directory.resolve("restore"), script);
+    }
+
+    /** Deletes the directories that an earlier agent process left behind. */
+    static void deleteLeftovers(Path backupDirectory) throws IOException {
+        if (Files.isDirectory(backupDirectory)) {
+            try (var leftovers = Files.newDirectoryStream(backupDirectory, PREFIX + "*")) {
+                for (Path leftover : leftovers) {
+                    FileTree.delete(leftover);
+                }
+            }
+        }
+    }
+
+    /**
+     * Scans a segment up to the first commit after the limit.
+     *
+     * @param names the file name of each segment number
+     * @param lastSegment the last one in which a record may continue
+     * @throws PostgresException if the segment cannot be fetched or is damaged
+     */
+    SegmentScan scan(LongFunction<String> names, long segment, long lastSegment, Instant limit)
+            throws IOException, PostgresException, InterruptedException {
+        List<String> fetched = new ArrayList<>();
+        try {
+            SegmentScan scan;
+            do {
+                fetched.add(names.apply(segment + fetched.size()));
+                fetch(fetched.getLast());
+                scan = SegmentScan.of(directory, fetched, new Lsn(segment * segmentSize), limit);
+            } while (scan.ending() == SegmentScan.Ending.CONTINUED && segment + fetched.size() <= lastSegment);
+            if (scan.ending() == SegmentScan.Ending.INVALID_RECORD) {
+                throw new PostgresException("WAL segment %s is damaged: it has no valid record at LSN %s."
+                        .formatted(fetched.getFirst(), scan.end()));
+            }
+            return scan;
+        } finally {
+            for (String name : fetched) {
+                Files.deleteIfExists(directory.resolve(name));
+            }
+        }
+    }
+
+    private void fetch(String name) throws IOException, PostgresException, InterruptedException {
+        Path file = directory.resolve(name);
+        try {
+            binaries.runIn(directory, List.of("sh", "restore", name, file.toString()), FETCH_TIMEOUT);
+        } catch (PostgresException e) {
+            throw new PostgresException("Cannot fetch WAL segment " + name + " from the archive: " + e.getMessage(), e);
+        }
+        if (Files.size(file) != segmentSize) {
+            throw new PostgresException("WAL segment " + name + " is damaged: it has " + Files.size(file) + " bytes.");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        FileTree.delete(directory);
+    }
+}
