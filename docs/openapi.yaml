@@ -1245,6 +1245,67 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "failover-service"
+  /api/v1/clusters/{id}/backups/{label}:
+    delete:
+      tags:
+      - "Backups"
+      summary: "Delete a backup"
+      description: "Fails with `backup-still-needed` if the backup is a snapshot, if other backups depend on it, or if no other backup restores the latest data. Its WAL is left to retention."
+      operationId: "deleteBackup"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      - name: "label"
+        in: "path"
+        description: "Label of the backup."
+        required: true
+        schema:
+          type: "string"
+      - name: "cascade"
+        in: "query"
+        description: "Whether to also delete the backups that depend on it."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
   /api/v1/clusters/{id}/cache/purge:
     post:
       tags:
@@ -8002,23 +8063,29 @@ components:
     BackupRetention:
       type: "object"
       properties:
+        window:
+          type: "string"
+          example: "500ms"
+          description: "How far back the cluster stays restorable to any point in time, such as `30d`. Set at most one of this and `fullBackups`. Without either, the window is 14 days, and backups that Holdfast did not take are never deleted."
         fullBackups:
           type: "integer"
           format: "int32"
-          maximum: 10000
-          minimum: 1
-          description: "Number of full backups that are kept with all later backups and WAL. Snapshots and the last verified backup are kept in addition. Defaults to `2`."
+          description: "Number of restorable full backups that are kept with all later backups and WAL. Manual backups count too."
     BackupRetentionPatch:
       type: "object"
       properties:
+        window:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          description: "How far back the cluster stays restorable to any point in time, such as `30d`. Set at most one of this and `fullBackups`. Without either, the window is 14 days, and backups that Holdfast did not take are never deleted."
         fullBackups:
           type:
           - "integer"
           - "null"
           format: "int32"
-          maximum: 10000
-          minimum: 1
-          description: "Number of full backups that are kept with all later backups and WAL. Snapshots and the last verified backup are kept in addition. Defaults to `2`."
+          description: "Number of restorable full backups that are kept with all later backups and WAL. Manual backups count too."
     BackupSchedule:
       type: "object"
       properties:
@@ -8089,7 +8156,7 @@ components:
           description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
         retention:
           $ref: "#/components/schemas/BackupRetention"
-          description: "How many backups are kept."
+          description: "Which backups are kept. Snapshots and the last verified backup are kept in addition."
         parallelism:
           type: "integer"
           format: "int32"
@@ -8127,7 +8194,7 @@ components:
           - $ref: "#/components/schemas/BackupSchedulePatch"
           - type: "null"
         retention:
-          description: "How many backups are kept."
+          description: "Which backups are kept. Snapshots and the last verified backup are kept in addition."
           oneOf:
           - $ref: "#/components/schemas/BackupRetentionPatch"
           - type: "null"
@@ -8179,7 +8246,7 @@ components:
           description: "Report of the last restore verification, if any."
         running:
           $ref: "#/components/schemas/BackupStatusRunningBackup"
-          description: "Backup, verification or snapshot deletion in progress, if any."
+          description: "Backup, verification or deletion in progress, if any."
         problems:
           type: "array"
           items:
@@ -15940,12 +16007,17 @@ components:
           type: "array"
           items:
             type: "string"
-          description: "Checks that passed, or that were skipped and why."
+          description: "Checks that passed."
         problems:
           type: "array"
           items:
             type: "string"
           description: "Checks that failed. Empty if the verification passed."
+        skipped:
+          type: "array"
+          items:
+            type: "string"
+          description: "What could not be checked, and why. It does not fail the verification."
     WalPosition:
       type: "object"
       properties:

@@ -138,9 +138,11 @@ BackupRequest:
   type: Backup type. With the built-in engine, every backup is full. Defaults to `FULL`.
 
 BackupRetention:
+  window: >-
+    How far back the cluster stays restorable to any point in time, such as `30d`. Set at most one of this and
+    `fullBackups`. Without either, the window is 14 days, and backups that Holdfast did not take are never deleted.
   fullBackups: >-
-    Number of full backups that are kept with all later backups and WAL. Snapshots and the last verified backup are kept
-    in addition. Defaults to `2`.
+    Number of restorable full backups that are kept with all later backups and WAL. Manual backups count too.
 
 BackupSchedule:
   full: Cron expression for full backups, such as `0 1 * * 0`. Defaults to none.
@@ -157,7 +159,7 @@ BackupSettings:
   secondRepository: Another location that receives all WAL, and has backups of its own. Defaults to none.
   pgbackrest: Options of pgBackRest, for both repositories. Defaults to the default of each option.
   schedule: Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC.
-  retention: How many backups are kept.
+  retention: Which backups are kept. Snapshots and the last verified backup are kept in addition.
   parallelism: Number of pgBackRest processes. Defaults to one per CPU core, up to 4.
 
 BackupStatus:
@@ -171,7 +173,7 @@ BackupStatus:
     Time up to which a restore can recover every commit. It is current while the primary confirms that it has no commit
     outside the archive. Absent if no backup can be restored, or if the timeline is ambiguous.
   lastVerification: Report of the last restore verification, if any.
-  running: Backup, verification or snapshot deletion in progress, if any.
+  running: Backup, verification or deletion in progress, if any.
   problems: Conditions that need attention. Empty if there are none.
 
 BackupStatusRunningBackup:
@@ -1742,8 +1744,9 @@ VerificationReport:
   duration: Total time, including the checks.
   reachedLsn: LSN at which recovery ended. Absent if it failed.
   archivedUntil: Time up to which the available WAL had every commit.
-  checks: Checks that passed, or that were skipped and why.
+  checks: Checks that passed.
   problems: Checks that failed. Empty if the verification passed.
+  skipped: What could not be checked, and why. It does not fail the verification.
 
 WalPosition:
   timeline: PostgreSQL timeline ID.

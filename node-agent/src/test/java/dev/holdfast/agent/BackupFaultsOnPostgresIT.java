@@ -10,6 +10,7 @@ import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryPlanner;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +59,12 @@ class BackupFaultsOnPostgresIT {
     }
 
     private static JobAction verify(String... queries) {
+        return verify(LATEST, queries);
+    }
+
+    private static JobAction verify(RecoveryTarget target, String... queries) {
         return new JobAction.VerifyBackup(
-                LATEST,
+                target,
                 Stream.of(queries)
                         .map(sql -> new ConsistencyCheck("query", "postgres", sql))
                         .toList(),
@@ -96,14 +102,22 @@ class BackupFaultsOnPostgresIT {
             assertThat(failWithout(node, location, ownSegment)).contains("its own WAL segment " + ownSegment);
             assertThat(failWithDamaged(node, location, segments.get(1))).contains(segments.get(1));
             assertThat(failWithDamaged(node, location, segments.get(2))).contains(segments.get(2));
+            assertThat(node.api()
+                            .catalog(location)
+                            .backups()
+                            .getLast()
+                            .hasDefect(BackupDefect.Kind.FAILED_VERIFICATION))
+                    .isTrue();
             assertThat(failWithDamaged(node, location, table)).contains(table);
-            assertThat(node.fail(location, verify("SELECT count(*) = 7 FROM ledger")))
+            assertThat(node.fail(location, verify())).contains("to use a corrupt one, set target.backup");
+            RecoveryTarget named = LATEST.withBackup(Optional.of(backup.label()));
+            assertThat(node.fail(location, verify(named, "SELECT count(*) = 7 FROM ledger")))
                     .contains("returned f");
             assertThat(node.api().catalog(location).backups().getLast().verifiedAt())
                     .isEmpty();
 
             BackupCatalog before = node.api().catalog(location);
-            VerificationReport report = node.succeed(location, verify("SELECT count(*) FROM ledger"))
+            VerificationReport report = node.succeed(location, verify(named, "SELECT count(*) FROM ledger"))
                     .verification()
                     .orElseThrow();
 
@@ -112,6 +126,7 @@ class BackupFaultsOnPostgresIT {
                     .contains("Query query returned 100003.");
             BackupCatalog after = node.api().catalog(location);
             assertThat(after.backups().getLast().verifiedAt()).isPresent();
+            assertThat(after.backups().getLast().defect()).isEmpty();
             assertThat(after.timelineIds())
                     .as("the scratch instance archived nothing")
                     .isEqualTo(before.timelineIds());
@@ -179,7 +194,7 @@ class BackupFaultsOnPostgresIT {
             node.backUp(location, BackupType.DIFFERENTIAL);
             String newest = node.backUp(location, BackupType.FULL).label();
 
-            node.succeed(location, new JobAction.ApplyRetention());
+            node.succeed(location, new JobAction.ApplyRetention(Instant.now()));
 
             BackupCatalog catalog = node.api().catalog(location);
             assertThat(catalog.backups()).extracting(Backup::label).containsExactly(snapshot, verified, newest);
@@ -190,7 +205,7 @@ class BackupFaultsOnPostgresIT {
                             .findMissingWal(catalog.backups().getLast()))
                     .isEmpty();
             node.succeed(location, new JobAction.ReleaseSnapshot("empty"));
-            node.succeed(location, new JobAction.ApplyRetention());
+            node.succeed(location, new JobAction.ApplyRetention(Instant.now()));
             assertThat(node.api().catalog(location).backups())
                     .extracting(Backup::label)
                     .containsExactly(verified, newest);

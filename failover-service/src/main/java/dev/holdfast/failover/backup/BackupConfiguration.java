@@ -59,9 +59,14 @@ class BackupConfiguration {
     OperationTypes backupOperationTypes(ClusterStateStore store, JobClient jobs, ExecutorService operationCalls) {
         StepCalls.RulesFactory rules = (view, graph, calls) -> new BackupRules(store, jobs, view, graph, calls);
         return new OperationTypes(Map.of(
-                BackupOperations.BACKUP, _ -> new StepCalls(operationCalls, rules),
-                BackupOperations.VERIFICATION, _ -> new StepCalls(operationCalls, rules),
-                BackupOperations.SNAPSHOT_DELETION, _ -> new StepCalls(operationCalls, rules)));
+                BackupOperations.BACKUP,
+                _ -> new StepCalls(operationCalls, rules),
+                BackupOperations.VERIFICATION,
+                _ -> new StepCalls(operationCalls, rules),
+                BackupOperations.BACKUP_DELETION,
+                _ -> new StepCalls(operationCalls, rules),
+                BackupOperations.SNAPSHOT_DELETION,
+                _ -> new StepCalls(operationCalls, rules)));
     }
 
     @Bean

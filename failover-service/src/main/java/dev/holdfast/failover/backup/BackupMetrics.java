@@ -40,8 +40,11 @@ final class BackupMetrics {
                                 "holdfast.backups.last.completed",
                                 time(
                                         cluster,
-                                        status -> status.backups().stream().map(Backup::completedAt)))
-                        .description("Unix time at which the newest backup ended; 0 if none is known")
+                                        status -> status.backups().stream()
+                                                .filter(backup -> !backup.isCorrupt())
+                                                .map(Backup::completedAt)))
+                        .description(
+                                "Unix time at which the newest backup that is not corrupt ended; 0 if none is known")
                         .baseUnit("seconds")
                         .tag("cluster", cluster.value())
                         .register(registry),
@@ -50,6 +53,7 @@ final class BackupMetrics {
                                 time(
                                         cluster,
                                         status -> status.backups().stream()
+                                                .filter(backup -> !backup.isCorrupt())
                                                 .flatMap(backup -> backup.verifiedAt().stream())))
                         .description("Unix time of the last successful restore verification; 0 if none is known")
                         .baseUnit("seconds")

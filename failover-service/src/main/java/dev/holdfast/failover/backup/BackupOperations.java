@@ -42,6 +42,7 @@ public final class BackupOperations {
 
     public static final String BACKUP = "BACKUP";
     public static final String VERIFICATION = "BACKUP_VERIFICATION";
+    public static final String BACKUP_DELETION = "BACKUP_DELETION";
     public static final String SNAPSHOT_DELETION = "SNAPSHOT_DELETION";
 
     /** The operation type of restores, and the parameter that names the cluster whose backups they read. */
@@ -52,8 +53,12 @@ public final class BackupOperations {
     public static final ProblemType NOT_CONFIGURED =
             ProblemType.of(409, "backups-not-configured", "The cluster has no backup repository");
 
+    public static final ProblemType STILL_NEEDED =
+            ProblemType.of(409, "backup-still-needed", "The backup is still needed");
+
     static final String TAKE_BACKUP = "backup";
     static final String APPLY_RETENTION = "apply-retention";
+    static final String DELETE_BACKUPS = "delete-backups";
     static final String VERIFY = "verify";
     static final String RELEASE_SNAPSHOT = "release-snapshot";
 
@@ -161,6 +166,23 @@ public final class BackupOperations {
                 new JobAction.ReleaseSnapshot(name),
                 step(RELEASE_SNAPSHOT, Optional.empty()),
                 step(APPLY_RETENTION, Optional.empty(), RELEASE_SNAPSHOT));
+    }
+
+    /** Defines the deletion of backups. Their WAL is left to the next retention run. */
+    public static OperationDefinition deleteBackups(StateView view, ClusterId cluster, List<String> labels) {
+        requireLocation(FailoverCommands.requirePostgresCluster(view, cluster).cluster());
+        FailoverCommands.requirePrimary(view, cluster);
+        if (isBeingRestored(view, cluster)) {
+            throw new ProblemException(STILL_NEEDED, "A restore is reading the repository. Wait until it has ended.");
+        }
+        return define(
+                BACKUP_DELETION, cluster, new JobAction.DeleteBackups(labels), step(DELETE_BACKUPS, Optional.empty()));
+    }
+
+    static boolean isBeingRestored(StateView view, ClusterId cluster) {
+        return view.activeOperations().stream()
+                .anyMatch(other -> other.type().equals(RESTORE)
+                        && cluster.value().equals(other.parameters().get(RESTORE_SOURCE)));
     }
 
     /** Throws {@code validation-failed} if the target's fields contradict each other. */

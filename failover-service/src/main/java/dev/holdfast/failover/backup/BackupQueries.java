@@ -40,18 +40,45 @@ public final class BackupQueries {
         this.jobs = jobs;
     }
 
-    /** The inputs from the store. {@code lastBackup} has ended, so that a retry does not hide a failure. */
+    /** The inputs from the store. Neither a running nor a canceled operation hides the failure of an earlier one. */
     record StoredBackups(
-            ClusterSnapshot cluster, BackupState state, Optional<Operation> active, Optional<Operation> lastBackup) {
+            ClusterSnapshot cluster,
+            BackupState state,
+            Optional<Operation> active,
+            Optional<Operation> lastBackup,
+            Optional<Operation> lastVerification) {
+
+        private static final int RECENT_OPERATIONS = 20;
 
         static StoredBackups read(StateView view, ClusterId id) {
             return new StoredBackups(
                     FailoverCommands.requirePostgresCluster(view, id),
                     BackupState.of(view, id),
                     Operations.lockHolder(view, BackupOperations.locks(id)),
-                    view.operationsOfType(BackupOperations.BACKUP, Optional.of(id), Optional.empty(), 2).stream()
+                    lastEnded(view, id, BackupOperations.BACKUP),
+                    lastEnded(view, id, BackupOperations.VERIFICATION));
+        }
+
+        private static Optional<Operation> lastEnded(StateView view, ClusterId id, String type) {
+            List<Operation> ended =
+                    view.operationsOfType(type, Optional.of(id), Optional.empty(), RECENT_OPERATIONS).stream()
                             .filter(operation -> operation.state().isFinal())
-                            .findFirst());
+                            .toList();
+            return ended.stream()
+                    .filter(operation -> operation.state() != OperationState.CANCELLED)
+                    .findFirst()
+                    .filter(operation -> operation.state() == OperationState.FAILED)
+                    .or(() -> ended.stream().findFirst());
+        }
+
+        /** A verification that timed out or lost its agent has no report, and leaves an older one in place. */
+        Optional<String> verificationFailure() {
+            return state.lastVerification()
+                    .filter(report -> !report.problems().isEmpty())
+                    .map(report -> String.join(" ", report.problems()))
+                    .or(() -> lastVerification
+                            .filter(operation -> operation.state() == OperationState.FAILED)
+                            .map(operation -> operation.outcome().orElse("")));
         }
     }
 
@@ -84,10 +111,7 @@ public final class BackupQueries {
                 .filter(operation -> operation.state() == OperationState.FAILED)
                 .ifPresent(operation -> problems.add(
                         "The last backup failed. " + operation.outcome().orElse("")));
-        stored.state()
-                .lastVerification()
-                .filter(report -> !report.problems().isEmpty())
-                .ifPresent(report -> problems.add(VERIFICATION_FAILED + String.join(" ", report.problems())));
+        stored.verificationFailure().ifPresent(failure -> problems.add(VERIFICATION_FAILED + failure));
         RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
         boolean isWalReadable = catalog.walErrors().isEmpty();
         return new BackupStatus(
@@ -121,13 +145,23 @@ public final class BackupQueries {
                 BackupOperations.standbysFirst(cluster), BackupOperations.requireLocation(cluster.cluster()));
     }
 
+    /** Returns why the backups must not be deleted, or empty if they may be. */
+    public Optional<String> findDeletionObstacle(ClusterId id, BackupCatalog catalog, List<String> labels) {
+        ClusterSnapshot cluster = store.read(view -> FailoverCommands.requirePostgresCluster(view, id));
+        return new RecoveryPlanner(catalog, BackupOperations.history(cluster)).findDeletionObstacle(labels);
+    }
+
     private static List<String> findCatalogProblems(
             BackupCatalog catalog, Optional<ClusterHistory> history, BackupSettings settings) {
         if (catalog.backups().isEmpty()) {
             return List.of(NO_BACKUP);
         }
         RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
-        return Stream.of(planner.findTimelineProblems(), planner.findMissingRetainedWal(settings), catalog.walErrors())
+        return Stream.of(
+                        catalog.findCorruptBackups(),
+                        planner.findTimelineProblems(),
+                        planner.findMissingRetainedWal(settings),
+                        catalog.walErrors())
                 .flatMap(List::stream)
                 .toList();
     }

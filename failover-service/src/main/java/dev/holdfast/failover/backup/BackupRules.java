@@ -24,13 +24,14 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/** The steps of backups, verifications and snapshot deletions. Each runs one job on an agent. */
+/** The steps of backups, verifications and deletions. Each runs one job on an agent. */
 final class BackupRules implements OperationRules<StepCall> {
 
     /** Bounds a job that hangs, and is still enough for tens of terabytes. */
@@ -48,6 +49,7 @@ final class BackupRules implements OperationRules<StepCall> {
     private final ClusterId id;
     private final Optional<ClusterSnapshot> cluster;
     private final boolean isBeingRestored;
+    private final Instant now;
 
     BackupRules(ClusterStateStore store, JobClient jobs, StateView view, StepGraph graph, StepCalls calls) {
         this.store = store;
@@ -56,9 +58,8 @@ final class BackupRules implements OperationRules<StepCall> {
         this.calls = calls;
         this.id = graph.operation().subject().cluster().orElseThrow();
         this.cluster = view.clusterSnapshot(id);
-        this.isBeingRestored = view.activeOperations().stream()
-                .anyMatch(other -> other.type().equals(BackupOperations.RESTORE)
-                        && id.value().equals(other.parameters().get(BackupOperations.RESTORE_SOURCE)));
+        this.now = view.now();
+        this.isBeingRestored = BackupOperations.isBeingRestored(view, id);
     }
 
     @Override
@@ -69,9 +70,11 @@ final class BackupRules implements OperationRules<StepCall> {
             case BackupOperations.RELEASE_SNAPSHOT ->
                 onPrimary(step, "Removing the snapshot's name.", BackupOperations.parameters(graph, JobAction.class));
             case BackupOperations.APPLY_RETENTION ->
-                onPrimary(step, "Deleting expired backups and WAL.", new JobAction.ApplyRetention())
+                onPrimary(step, "Deleting expired backups and WAL.", new JobAction.ApplyRetention(now))
                         .withSkipReason(Optional.of("A restore is reading the repository.")
                                 .filter(_ -> isBeingRestored));
+            case BackupOperations.DELETE_BACKUPS ->
+                onPrimary(step, "Deleting backups.", BackupOperations.parameters(graph, JobAction.class));
             case BackupOperations.VERIFY ->
                 job(
                         step,

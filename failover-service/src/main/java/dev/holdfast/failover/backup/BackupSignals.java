@@ -38,6 +38,7 @@ final class BackupSignals implements SignalSource {
         signals.add(Signal.of(
                 AlertType.VERIFICATION_FAILED, labels, summarize(status, problems.getOrDefault(true, List.of()))));
         status.backups().stream()
+                .filter(backup -> !backup.isCorrupt())
                 .map(Backup::completedAt)
                 .max(Comparator.naturalOrder())
                 .ifPresent(newest -> signals.add(new Signal(

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -76,7 +77,12 @@ public final class JobClient {
         return switch (status.state()) {
             case RUNNING -> Optional.empty();
             case SUCCEEDED -> PolledStep.succeeded(status.detail());
-            case FAILED, CANCELED -> PolledStep.failed("On " + node.id() + ": " + status.detail());
+            case FAILED, CANCELED ->
+                Optional.of(new StepResult(
+                        StepState.FAILED,
+                        "On " + node.id() + ": " + status.detail(),
+                        Map.of(),
+                        status.corruptBackup().isEmpty()));
         };
     }
 

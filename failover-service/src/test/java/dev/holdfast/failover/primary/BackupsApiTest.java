@@ -232,6 +232,89 @@ class BackupsApiTest extends RecoveryApiTestBase {
     }
 
     @Test
+    void corruptBackupIsNotRetriedAndStaysProblemUntilCleanOne() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        repository().hasInvalidPages = true;
+        OperationId id = accepted(postAs("operate", "/backups", ""));
+
+        fastForwardUntil(() -> operation(id).state().isFinal());
+
+        assertThat(operation(id).state()).isEqualTo(OperationState.FAILED);
+        assertThat(agent("a").backups.jobs(JobAction.TakeBackup.class)).hasSize(1);
+        assertThat(agent("a").backups.jobs(JobAction.ApplyRetention.class)).isEmpty();
+        backupStatus()
+                .andExpect(jsonPath("$.backups[1].integrity").value("CORRUPT"))
+                .andExpect(jsonPath("$.problems", hasItem(containsString("Repair the database"))));
+        backupReconciler.runOnce();
+        assertThat(gauge("last.completed")).isEqualTo((double)
+                repository().backups.getFirst().completedAt().getEpochSecond());
+
+        repository().hasInvalidPages = false;
+        finish(accepted(postAs("operate", "/backups", "")));
+        backupStatus().andExpect(jsonPath("$.problems").isEmpty());
+    }
+
+    @Test
+    void canceledBackupDoesNotHideEarlierFailure() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().failing.add(JobAction.TakeBackup.class);
+        OperationId failed = accepted(postAs("operate", "/backups", ""));
+        fastForwardUntil(() -> operation(failed).state().isFinal());
+
+        OperationId canceled = startHeldBackup();
+        cancel(canceled);
+        finish(canceled);
+
+        backupStatus().andExpect(jsonPath("$.problems", hasItem(containsString("No space left on device"))));
+    }
+
+    @Test
+    void verificationWithoutReportIsProblem() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        finish(accepted(postAs("operate", "/backups/verifications", "")));
+        OperationId id = accepted(postAs("operate", "/backups/verifications", ""));
+        agent("b").crash();
+
+        fastForwardUntil(() -> operation(id).state().isFinal());
+
+        backupStatus().andExpect(jsonPath("$.problems", hasItem(containsString("The last verification failed"))));
+    }
+
+    @Test
+    void deletesBackupOnlyIfItIsNotNeeded() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.empty());
+        Backup differential = repository().add(BackupType.DIFFERENTIAL, Optional.empty());
+        repository().backups.set(1, differential.withDependsOn(List.of("B1")));
+        deleteBackup("admin", "B1?cascade=true")
+                .andExpect(jsonPath("$.code").value("backup-still-needed"))
+                .andExpect(jsonPath("$.detail", containsString("No other backup")));
+        repository().add(BackupType.FULL, Optional.of("kept"));
+
+        deleteBackup("operate", "B2").andExpect(status().isForbidden());
+        deleteBackup("admin", "B9").andExpect(jsonPath("$.code").value("backup-not-found"));
+        deleteBackup("admin", "B3").andExpect(jsonPath("$.detail", containsString("is the snapshot kept")));
+        deleteBackup("admin", "B1").andExpect(jsonPath("$.detail", containsString("depend on it: B2")));
+        deleteBackup("admin", "B1?cascade=true&dryRun=true")
+                .andExpect(status().isOk())
+                .andExpect(jsonPath("$.parameters.labels[1]").value("B2"));
+        repository().error = Optional.of("Connection refused");
+        deleteBackup("admin", "B2").andExpect(jsonPath("$.code").value("repository-unavailable"));
+        repository().error = Optional.empty();
+        assertThat(operationsOfType(BackupOperations.BACKUP_DELETION)).isEmpty();
+
+        assertThat(finish(accepted(deleteBackup("admin", "B1?cascade=true"))).state())
+                .isEqualTo(OperationState.SUCCEEDED);
+        assertThat(repository().backups).extracting(Backup::label).containsExactly("B3");
+    }
+
+    private ResultActions deleteBackup(String scope, String labelAndQuery) throws Exception {
+        return mvc.perform(withScope(scope, delete(path("/backups/" + labelAndQuery))));
+    }
+
+    @Test
     void listsRepositoryThroughAnotherNodeIfAnAgentIsUnreachable() throws Exception {
         startWithBackups(BACKUPS);
         repository().add(BackupType.FULL, Optional.empty());

@@ -63,6 +63,7 @@ class DrillTest extends DrPlanTestBase {
                 Optional.empty(),
                 Optional.of(now.minus(archiveAge)),
                 List.of(),
+                List.of(),
                 List.of()));
     }
 

@@ -12,6 +12,7 @@ import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.model.backup.ArchivedCommit;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.Timeline;
@@ -50,6 +51,7 @@ final class FakeBackupAgent implements BackupAgentApi {
         volatile RepositoryListing.State listing = RepositoryListing.State.CURRENT;
         final List<Timeline> histories = new CopyOnWriteArrayList<>();
 
+        volatile boolean hasInvalidPages;
         volatile Optional<String> error = Optional.empty();
         volatile Optional<Duration> oldestPendingAge = Optional.empty();
         /** What the primary says about the commits that are not archived. */
@@ -199,6 +201,20 @@ final class FakeBackupAgent implements BackupAgentApi {
         if (action instanceof JobAction.VerifyBackup) {
             return verify(id, fails ? List.of("File base/1/1259 is damaged.") : List.of());
         }
+        if (repository.hasInvalidPages && action instanceof JobAction.TakeBackup(var type, var snapshot)) {
+            Backup backup = repository
+                    .add(type, snapshot)
+                    .withDefect(
+                            Optional.of(new BackupDefect(BackupDefect.Kind.INVALID_PAGES, "It has invalid pages.")));
+            repository.backups.set(repository.backups.size() - 1, backup);
+            return new JobStatus(
+                    id,
+                    JobStatus.State.FAILED,
+                    backup.describeCorruption(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(backup.label()));
+        }
         return fails
                 ? JobStatus.of(id, JobStatus.State.FAILED, "No space left on device")
                 : JobStatus.of(id, JobStatus.State.SUCCEEDED, apply(id, action));
@@ -213,6 +229,8 @@ final class FakeBackupAgent implements BackupAgentApi {
                     backup -> backup.withSnapshot(backup.snapshot().filter(other -> !other.equals(name))));
         } else if (action instanceof JobAction.ClosePreview close) {
             previews.remove(close.restore());
+        } else if (action instanceof JobAction.DeleteBackups(var labels)) {
+            repository.backups.removeIf(backup -> labels.contains(backup.label()));
         } else if (action instanceof JobAction.StageRestore restore) {
             staged.put(id, Math.max(1, restore.reservedTimeline()) + 1);
         }
@@ -232,7 +250,8 @@ final class FakeBackupAgent implements BackupAgentApi {
                 Optional.of(new Lsn(1 << 25)),
                 Optional.of(now.minusSeconds(10)),
                 List.of("The WAL is continuous."),
-                problems);
+                problems,
+                List.of());
         return new JobStatus(
                 id,
                 problems.isEmpty() ? JobStatus.State.SUCCEEDED : JobStatus.State.FAILED,

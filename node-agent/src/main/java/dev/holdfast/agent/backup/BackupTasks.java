@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.agent.backup.storage.DamagedBackupException;
 import dev.holdfast.agent.backup.storage.Progress;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
@@ -18,13 +19,12 @@ import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
-import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
-import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.UnrecoverableTargetException;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
@@ -45,6 +45,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,10 +96,13 @@ final class BackupTasks implements JobRunner {
             throws IOException, PostgresException, InterruptedException {
         BackupLocation location = request.location();
         return switch (request.action()) {
-            case JobAction.TakeBackup backup ->
-                succeeded(id, backUp(id, location, repositories.open(location), backup, progress));
-            case JobAction.ApplyRetention _ ->
-                succeeded(id, applyRetention(repositories.open(location), location.settings()));
+            case JobAction.TakeBackup backup -> backUp(id, location, repositories.open(location), backup, progress);
+            case JobAction.ApplyRetention(var now) ->
+                succeeded(
+                        id,
+                        new BackupRemoval(local, repositories.open(location)).applyRetention(location.settings(), now));
+            case JobAction.DeleteBackups(var labels) ->
+                succeeded(id, new BackupRemoval(local, repositories.open(location)).delete(labels));
             case JobAction.ReleaseSnapshot(var name) ->
                 succeeded(id, releaseSnapshot(repositories.open(location), name));
             case JobAction.ArchiveWal _ ->
@@ -133,7 +138,7 @@ final class BackupTasks implements JobRunner {
         }
     }
 
-    private String backUp(
+    private JobStatus backUp(
             UUID id, BackupLocation location, Repository repository, JobAction.TakeBackup request, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
@@ -146,27 +151,41 @@ final class BackupTasks implements JobRunner {
                     location.select(Optional.of(location.name())).orElseThrow());
             Map<String, String> annotations = new HashMap<>(Map.of(Repository.JOB, id.toString()));
             request.snapshot().ifPresent(name -> annotations.put(Repository.SNAPSHOT, name));
+            if (local.queryValue("SHOW data_checksums").equals(Optional.of("on"))) {
+                annotations.put(Repository.PAGES_CHECKED, "true");
+            }
             // Listed again, because the history file of a restore may have been archived only now.
             repository.backUp(effectiveType(request.type(), repository.list()), annotations, progress);
             catalog = repository.list();
         }
         Backup backup = takenBy(id, catalog)
                 .orElseThrow(() -> new PostgresException("The backup finished, but the repository does not list it"));
+        if (backup.isCorrupt()) {
+            return new JobStatus(
+                    id,
+                    JobStatus.State.FAILED,
+                    repository.explain(backup).describeCorruption(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(backup.label()));
+        }
         plan(
                 new RecoveryPlanner(catalog),
                 RecoveryTarget.LATEST
                         .withBackup(Optional.of(backup.label()))
                         .withTimeline(Optional.of(backup.timeline())));
         openWindow(backup, location);
-        return "Took %s backup %s: %d MB of data, %d MB in the repository.%s"
-                .formatted(
-                        backup.type().name().toLowerCase(Locale.ROOT),
-                        backup.label(),
-                        backup.databaseBytes() >> 20,
-                        backup.repositoryBytes() >> 20,
-                        backup.type() == request.type()
-                                ? ""
-                                : " Other types need the engine PGBACKREST and a full backup since the last restore.");
+        return succeeded(
+                id,
+                "Took %s backup %s: %d MB of data, %d MB in the repository.%s"
+                        .formatted(
+                                backup.type().name().toLowerCase(Locale.ROOT),
+                                backup.label(),
+                                backup.databaseBytes() >> 20,
+                                backup.repositoryBytes() >> 20,
+                                backup.type() == request.type()
+                                        ? ""
+                                        : " Other types need the engine PGBACKREST and an undamaged full backup since the last restore."));
     }
 
     /** A time is recoverable only if a later commit is archived, and an idle database has none. */
@@ -180,8 +199,18 @@ final class BackupTasks implements JobRunner {
         }
     }
 
-    /** Earlier backups may hold files of the data that a restore has replaced, so the next backup is a full one. */
+    /**
+     * Returns {@code FULL} if the backup would depend on a damaged one, or on files of the data that a restore has
+     * replaced. Invalid pages are no reason, because a full backup would copy them again.
+     */
     private static BackupType effectiveType(BackupType requested, BackupCatalog catalog) {
+        Optional<Backup> prior = catalog.backups().reversed().stream()
+                .filter(backup -> requested == BackupType.INCREMENTAL || backup.type() == BackupType.FULL)
+                .findFirst();
+        if (prior.filter(backup -> backup.hasDefect(BackupDefect.Kind.DAMAGED_FILES))
+                .isPresent()) {
+            return BackupType.FULL;
+        }
         int baseTimeline = catalog.backups().stream()
                 .filter(backup -> backup.type() == BackupType.FULL)
                 .mapToInt(Backup::timeline)
@@ -198,20 +227,6 @@ final class BackupTasks implements JobRunner {
         return catalog.backups().stream()
                 .filter(backup -> backup.job().equals(Optional.of(job.toString())))
                 .findFirst();
-    }
-
-    private static String applyRetention(Repository repository, BackupSettings settings)
-            throws IOException, PostgresException, InterruptedException {
-        BackupCatalog catalog = repository.list();
-        if (catalog.backups().isEmpty()) {
-            return "The repository has no backup.";
-        }
-        RetentionPlan plan = RetentionPlan.of(catalog, settings);
-        repository.expire(catalog, plan);
-        List<String> labels =
-                plan.expired().reversed().stream().map(Backup::label).toList();
-        return (labels.isEmpty() ? "No backup has expired" : "Deleted " + String.join(", ", labels))
-                + "; all WAL after backup " + plan.continuousFrom().label() + " is kept.";
     }
 
     private static String releaseSnapshot(Repository repository, String name)
@@ -284,6 +299,8 @@ final class BackupTasks implements JobRunner {
             throws PostgresException, InterruptedException {
         Instant startedAt = clock.instant();
         List<String> checks = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
+        Optional<VerificationMarks.Finding> finding = Optional.empty();
         Set<String> problems = new LinkedHashSet<>();
         Optional<RecoveryPlan> plan = Optional.empty();
         Optional<Lsn> reached = Optional.empty();
@@ -293,12 +310,9 @@ final class BackupTasks implements JobRunner {
             Optional<ClusterHistory> history = identify(request.history(), location);
             BackupCatalog catalog = listForRecovery(repository, location, history, progress);
             RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
-            if (!catalog.backups().isEmpty()) {
-                Backup from = RetentionPlan.of(catalog, location.settings()).continuousFrom();
-                problems.addAll(planner.findMissingWal(from));
-                if (problems.isEmpty()) {
-                    checks.add("The WAL is continuous from backup " + from.label() + ".");
-                }
+            problems.addAll(planner.findMissingRetainedWal(location.settings()));
+            if (problems.isEmpty() && !catalog.backups().isEmpty()) {
+                checks.add("The WAL that retention keeps is continuous.");
             }
             plan = Optional.of(plan(planner, request.target()));
             Map<String, String> parameters =
@@ -311,20 +325,31 @@ final class BackupTasks implements JobRunner {
             server.adopt(false);
             PostgresClient client = server.start(() -> {});
             restoreDuration = Optional.of(Duration.between(startedAt, clock.instant()));
-            List<String> corruption = new ArrayList<>(new IntegrityCheck(client).run(checks, progress));
-            corruption.addAll(runQueries(client, request.checks(), checks));
-            problems.addAll(corruption);
-            // A gap before this backup must not keep retention from ever moving past that gap.
-            if (corruption.isEmpty()) {
-                repository.annotate(plan.get().backup(), Repository.VERIFIED, startedAt.toString());
+            IntegrityCheck integrity = new IntegrityCheck(client);
+            List<String> failures = new ArrayList<>(integrity.run(checks, skipped, progress));
+            failures.addAll(runQueries(client, request.checks(), checks));
+            problems.addAll(failures);
+            // A gap before this backup is no finding: it must not keep retention from ever moving past that gap.
+            if (!failures.isEmpty()) {
+                finding = Optional.of(new VerificationMarks.Finding(
+                        integrity.foundCorruptTable()
+                                ? List.of(plan.get().backup().label())
+                                : List.of(),
+                        String.join(" ", failures)));
             }
         } catch (IOException | SQLException | PostgresException e) {
             log.debug("Verification {} failed", id, e);
             String message = JobRunner.describe(e);
             problems.removeIf(message::startsWith);
             problems.add(message);
+            finding = Optional.of(new VerificationMarks.Finding(
+                    e instanceof DamagedBackupException damage ? damage.labels() : List.of(), message));
         } finally {
             discardUninterruptibly(server);
+        }
+        // A canceled verification has found nothing.
+        if (plan.isPresent() && !Thread.currentThread().isInterrupted()) {
+            problems.addAll(VerificationMarks.record(repository, plan.get().backup(), startedAt, finding));
         }
         VerificationReport report = new VerificationReport(
                 startedAt,
@@ -334,7 +359,8 @@ final class BackupTasks implements JobRunner {
                 reached,
                 plan.map(RecoveryPlan::archivedUntil),
                 checks,
-                List.copyOf(problems));
+                List.copyOf(problems),
+                skipped);
         return new JobStatus(
                 id,
                 problems.isEmpty() ? JobStatus.State.SUCCEEDED : JobStatus.State.FAILED,
@@ -343,7 +369,8 @@ final class BackupTasks implements JobRunner {
                                 .formatted(
                                         report.backup().orElseThrow(),
                                         report.duration().toSeconds(),
-                                        String.join(" ", checks))
+                                        Stream.concat(checks.stream(), skipped.stream())
+                                                .collect(Collectors.joining(" ")))
                         : String.join(" ", problems),
                 Optional.empty(),
                 Optional.of(report));

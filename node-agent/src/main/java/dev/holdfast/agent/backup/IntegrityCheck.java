@@ -29,30 +29,45 @@ final class IntegrityCheck {
              WHERE c.relpersistence = 'p' AND (c.relkind IN ('r', 'm', 't') AND am.amname = 'heap'
                 OR c.relkind = 'i' AND am.amname = 'btree' AND i.indisvalid AND i.indisready)""";
 
+    private static final String CHECK_INDEX = "SELECT NULL FROM %s.bt_index_check(%d::oid::regclass, %b)";
+
     private record Relation(long oid, String name, boolean isIndex) {}
 
     private final PostgresClient client;
     private final List<String> problems = new ArrayList<>();
+    private final List<String> unchecked = new ArrayList<>();
     private int relations;
+    private boolean foundCorruptTable;
 
     IntegrityCheck(PostgresClient client) {
         this.client = client;
     }
 
-    /** Adds a summary to {@code checks}, and returns the first problems. Changes the database, so it must be a copy. */
-    List<String> run(List<String> checks, Progress progress) throws SQLException, PostgresException {
+    /**
+     * Returns the first problems. Changes the database, so it must be a copy.
+     *
+     * @param checks receives a summary of what passed
+     * @param skipped receives what could not be checked, and why
+     */
+    List<String> run(List<String> checks, List<String> skipped, Progress progress)
+            throws SQLException, PostgresException {
         if (client.queryValue(UNLIMITED, "SELECT 1 FROM pg_available_extensions WHERE name = 'amcheck'")
                 .isEmpty()) {
-            checks.add("Skipped amcheck, which is not installed.");
+            skipped.add("Tables and indexes could not be checked, because amcheck is not installed.");
             return List.of();
         }
         List<String> databases = new ArrayList<>();
         try (Connection connection = client.connect(UNLIMITED);
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(
-                        "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2")) {
+                        "SELECT datname, datallowconn AND datconnlimit <> -2 FROM pg_database WHERE datallowconn OR datname <> 'template0'")) {
             while (rows.next()) {
-                databases.add(rows.getString(1));
+                if (rows.getBoolean(2)) {
+                    databases.add(rows.getString(1));
+                } else {
+                    unchecked.add("Database " + rows.getString(1)
+                            + " could not be checked, because it accepts no connections.");
+                }
             }
         }
         for (String database : databases) {
@@ -64,7 +79,16 @@ final class IntegrityCheck {
             checks.add(
                     "amcheck passed on %d tables and indexes in %d databases.".formatted(relations, databases.size()));
         }
+        unchecked.stream().limit(MAX_PROBLEMS).forEach(skipped::add);
+        if (unchecked.size() > MAX_PROBLEMS) {
+            skipped.add((unchecked.size() - MAX_PROBLEMS) + " more objects could not be checked.");
+        }
         return problems;
+    }
+
+    /** Returns whether a table is corrupt. Unlike an index, it cannot be rebuilt after a restore. */
+    boolean foundCorruptTable() {
+        return foundCorruptTable;
     }
 
     private void check(String database, Connection connection, Progress progress) throws SQLException {
@@ -84,25 +108,55 @@ final class IntegrityCheck {
         for (int index = 0; index < found.size() && problems.size() < MAX_PROBLEMS; index++) {
             Relation relation = found.get(index);
             progress.report("Running amcheck in database " + database, Optional.of(100 * index / found.size()));
-            findProblem(connection, schema, relation)
-                    .ifPresent(problem -> problems.add(
-                            "amcheck failed on %s in database %s: %s".formatted(relation.name(), database, problem)));
+            check(connection, schema, relation, relation.name() + " in database " + database);
             relations++;
         }
     }
 
-    private static Optional<String> findProblem(Connection connection, String schema, Relation relation)
-            throws SQLException {
-        String query = relation.isIndex()
-                ? "SELECT NULL FROM %s.bt_index_check(%d::oid::regclass, true)"
-                : "SELECT 'block ' || blkno || ': ' || msg FROM %s.verify_heapam(%d::oid::regclass) LIMIT 1";
+    private void check(Connection connection, String schema, Relation relation, String name) throws SQLException {
         try {
-            return PostgresClient.queryValue(connection, query.formatted(schema, relation.oid()));
+            if (relation.isIndex()) {
+                checkIndex(connection, schema, relation, name);
+            } else {
+                PostgresClient.queryValue(
+                                connection,
+                                "SELECT 'block ' || blkno || ': ' || msg FROM %s.verify_heapam(%d::oid::regclass) LIMIT 1"
+                                        .formatted(schema, relation.oid()))
+                        .ifPresent(problem -> {
+                            problems.add("amcheck failed on " + name + ": " + problem);
+                            foundCorruptTable = true;
+                        });
+            }
         } catch (SQLException e) {
             if (connection.isClosed()) {
                 throw e;
             }
-            return Optional.of(String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+            problems.add(
+                    (isCorruption(e) ? "amcheck failed on " : "amcheck could not run on ") + name + ": " + describe(e));
+            foundCorruptTable |= !relation.isIndex() && isCorruption(e);
         }
+    }
+
+    /** Only the comparison with the table evaluates the index's expressions, which may fail outside a user's session. */
+    private void checkIndex(Connection connection, String schema, Relation index, String name) throws SQLException {
+        try {
+            PostgresClient.queryValue(connection, CHECK_INDEX.formatted(schema, index.oid(), true));
+        } catch (SQLException e) {
+            if (connection.isClosed() || isCorruption(e)) {
+                throw e;
+            }
+            PostgresClient.queryValue(connection, CHECK_INDEX.formatted(schema, index.oid(), false));
+            unchecked.add("Index " + name + " could not be checked against its table: " + describe(e));
+        }
+    }
+
+    /** The classes are internal errors, which include corruption, and missing or unreadable files. */
+    private static boolean isCorruption(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        return state.startsWith("XX") || state.startsWith("58");
+    }
+
+    private static String describe(SQLException e) {
+        return String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.agent.postgres;
 
 /** Thrown when PostgreSQL or one of its tools fails. The message tells an operator what failed and why. */
-public final class PostgresException extends Exception {
+public class PostgresException extends Exception {
 
     private static final long serialVersionUID = 1L;
 

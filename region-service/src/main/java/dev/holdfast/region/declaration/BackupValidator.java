@@ -56,6 +56,11 @@ public final class BackupValidator {
                 backup.engine() == BackupEngine.BUILT_IN && backup.pgbackrest().isPresent(),
                 FIELD + "pgbackrest",
                 "must not be set, because engine is BUILT_IN");
+        violations.addIf(
+                backup.retention().window().isPresent()
+                        && backup.retention().fullBackups().isPresent(),
+                FIELD + "retention",
+                "must set at most one of window and fullBackups");
         BackupSchedule schedule = backup.schedule();
         parse("full", schedule.full(), CronSchedules::parse, violations);
         parse("differential", schedule.differential(), CronSchedules::parse, violations);

@@ -63,7 +63,7 @@ class BackupDeclarationApiTest extends ApiTest {
                 .isLenientlyEqualTo("""
                         {"declaration": {"postgresql": {"bootstrap": "INITDB", "backup": {"engine": "PGBACKREST",
                           "schedule": {"full": "0 1 * * 0", "differential": "0 1 * * 1-6", "timeZone": "UTC"},
-                          "retention": {"fullBackups": 2}}}}}""");
+                          "retention": {}}}}}""");
     }
 
     @Test
@@ -224,6 +224,8 @@ class BackupDeclarationApiTest extends ApiTest {
                 "{\"schedule\": {\"full\": \"weekly\"}} | schedule.full | cron expression",
                 "{\"schedule\": {\"verification\": \"0 0 30 2 *\"}} | schedule.verification | date that exists",
                 "{\"schedule\": {\"timeZone\": \"Mars/Olympus\"}} | schedule.timeZone | time zone",
+                "{\"retention\": {\"window\": \"0d\"}} | retention.window | 1",
+                "{\"retention\": {\"window\": \"7d\", \"fullBackups\": 2}} | retention | at most one of",
                 "{\"retention\": {\"fullBackups\": 0}} | retention.fullBackups | 1"
             })
     void rejectsInvalidField(String patch, String field, String message) {

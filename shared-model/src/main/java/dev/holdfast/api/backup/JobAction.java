@@ -8,8 +8,10 @@ import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.UUID;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = JobAction.TakeBackup.class, name = "TAKE_BACKUP"),
     @JsonSubTypes.Type(value = JobAction.ApplyRetention.class, name = "APPLY_RETENTION"),
+    @JsonSubTypes.Type(value = JobAction.DeleteBackups.class, name = "DELETE_BACKUPS"),
     @JsonSubTypes.Type(value = JobAction.ReleaseSnapshot.class, name = "RELEASE_SNAPSHOT"),
     @JsonSubTypes.Type(value = JobAction.ArchiveWal.class, name = "ARCHIVE_WAL"),
     @JsonSubTypes.Type(value = JobAction.VerifyBackup.class, name = "VERIFY_BACKUP"),
@@ -37,8 +40,15 @@ public sealed interface JobAction {
     record TakeBackup(@NotNull BackupType type, Optional<@Pattern(regexp = DnsLabel.PATTERN) String> snapshot)
             implements JobAction {}
 
-    /** Deletes the backups and WAL that the retention settings no longer need. */
-    record ApplyRetention() implements JobAction {}
+    /**
+     * Deletes the backups and WAL that the retention settings no longer need.
+     *
+     * @param now the store's time, so that a wrong clock on the primary cannot shorten the window
+     */
+    record ApplyRetention(@NotNull Instant now) implements JobAction {}
+
+    /** Deletes backups, unless one is a snapshot, is needed by a remaining backup, or has no replacement. */
+    record DeleteBackups(@NotEmpty List<@NotNull String> labels) implements JobAction {}
 
     /** Turns a snapshot into an ordinary full backup, which is subject to retention. */
     record ReleaseSnapshot(@NotNull String name) implements JobAction {}

@@ -10,9 +10,20 @@ import java.util.UUID;
  * @param detail the current phase, the result, or the error
  * @param percent the progress of the current phase, if it is known
  * @param verification the report of a finished verification, whether or not it passed
+ * @param corruptBackup the label of the backup that the job completed, if that is corrupt; repeating the job cannot help
  */
 public record JobStatus(
-        UUID id, State state, String detail, Optional<Integer> percent, Optional<VerificationReport> verification) {
+        UUID id,
+        State state,
+        String detail,
+        Optional<Integer> percent,
+        Optional<VerificationReport> verification,
+        Optional<String> corruptBackup) {
+
+    public JobStatus(
+            UUID id, State state, String detail, Optional<Integer> percent, Optional<VerificationReport> verification) {
+        this(id, state, detail, percent, verification, Optional.empty());
+    }
 
     public enum State {
         RUNNING,

@@ -57,6 +57,16 @@ public record Backup(
         return integrity == BackupIntegrity.CORRUPT;
     }
 
+    public boolean hasDefect(BackupDefect.Kind kind) {
+        return defect.filter(found -> found.kind() == kind).isPresent();
+    }
+
+    /** Returns a sentence such as {@code "Backup X is corrupt. Its manifest is missing."}, for a corrupt backup. */
+    public String describeCorruption() {
+        return "Backup " + label + " is corrupt."
+                + defect.map(found -> " " + found.detail()).orElse("");
+    }
+
     /** Returns the earliest time that is certainly after the end of the backup. */
     public Instant recoverableFrom() {
         return completedAt.plusSeconds(1);

@@ -86,6 +86,26 @@ public record BackupCatalog(
                 .findFirst();
     }
 
+    /**
+     * Describes the corrupt backups that need attention. Invalid pages come from the database, so they need none once a
+     * later backup is free of them. Damage in the repository is reported until the backup is repaired or deleted.
+     */
+    public List<String> findCorruptBackups() {
+        List<String> problems = new ArrayList<>();
+        for (Backup backup : backups) {
+            if (backup.isCorrupt() && !backup.hasDefect(BackupDefect.Kind.INVALID_PAGES)) {
+                problems.add(backup.describeCorruption());
+            }
+        }
+        backups.reversed().stream()
+                .takeWhile(Backup::isCorrupt)
+                .filter(backup -> backup.hasDefect(BackupDefect.Kind.INVALID_PAGES))
+                .findFirst()
+                .ifPresent(backup ->
+                        problems.add(backup.describeCorruption() + " Repair the database, and take a backup."));
+        return problems;
+    }
+
     /** Returns the IDs of all timelines that have a history file, WAL or a backup. */
     public NavigableSet<Integer> timelineIds() {
         NavigableSet<Integer> ids = new TreeSet<>();

@@ -1,20 +1,31 @@
 package dev.holdfast.model.backup;
 
-import static java.util.Objects.requireNonNullElse;
-
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How many backups are kept. Snapshots and the last verified backup are kept in addition.
+ * Which backups are kept. At most one field is set. Without any, the window is {@link #DEFAULT_WINDOW}, and backups that
+ * Holdfast did not take are never deleted.
  *
- * @param fullBackups the number of full backups, each with all later backups and WAL; default 2
+ * @param window how far back the cluster stays restorable to any point in time
+ * @param fullBackups the number of full backups, each with all later backups and WAL
  */
-public record BackupRetention(@Min(1) @Max(10_000) Integer fullBackups) {
+public record BackupRetention(
+        Optional<@DurationMin(seconds = 1) @DurationMax(days = 36_500) Duration> window,
+        Optional<@Min(1) @Max(10_000) Integer> fullBackups) {
 
-    public static final BackupRetention DEFAULT = new BackupRetention(2);
+    public static final BackupRetention DEFAULT = new BackupRetention(Optional.empty(), Optional.empty());
 
-    public BackupRetention {
-        fullBackups = requireNonNullElse(fullBackups, 2);
+    public static final Duration DEFAULT_WINDOW = Duration.ofDays(14);
+
+    /** Returns whether the declaration chose a policy, which then also applies to backups that Holdfast did not take. */
+    @JsonIgnore
+    public boolean isExplicit() {
+        return window.isPresent() || fullBackups.isPresent();
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
  * @param engine default {@code PGBACKREST}
  * @param secondRepository also receives all WAL, and has backups of its own on the same schedule
  * @param schedule default: a full backup on Sundays and a differential backup on other days, at 01:00 UTC
- * @param retention default: two full backups
+ * @param retention default: a window of 14 days
  * @param parallelism the number of pgBackRest processes; default: one per CPU core, up to 4
  */
 @RecordBuilder

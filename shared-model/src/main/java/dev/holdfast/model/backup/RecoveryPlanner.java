@@ -115,7 +115,7 @@ public final class RecoveryPlanner {
         }
         Timeline current = timelines.current();
         List<Backup> usable = backupsOn(current);
-        if (usable.isEmpty()) {
+        if (usable.isEmpty() && catalog.findCorruptBackups().isEmpty()) {
             problems.add("No usable backup precedes timeline " + current.id() + "; take a full backup.");
         }
         for (Backup backup : usable) {
@@ -172,7 +172,12 @@ public final class RecoveryPlanner {
                                     .formatted(label, timeline.id())));
         }
         if (candidates.isEmpty()) {
-            throw outsideWindow(target, "before the end of the first usable backup on timeline " + timeline.id());
+            throw outsideWindow(
+                    target,
+                    "before the end of the first usable backup on timeline " + timeline.id()
+                            + (catalog.backups().stream().anyMatch(Backup::isCorrupt)
+                                    ? " (to use a corrupt one, set target.backup)"
+                                    : ""));
         }
         if (target.restorePoint().isEmpty()) {
             return candidates.getLast();
@@ -193,7 +198,7 @@ public final class RecoveryPlanner {
     }
 
     /** Returns all consecutive WAL from the start of the backup, or empty if it ends before the backup is consistent. */
-    private Optional<RecoveryPlan> followWal(Backup backup, Timeline timeline) {
+    Optional<RecoveryPlan> followWal(Backup backup, Timeline timeline) {
         long missing = firstMissingSegment(backup, timeline);
         if (missing <= catalog.lastSegmentOf(backup)) {
             return Optional.empty();
@@ -285,10 +290,15 @@ public final class RecoveryPlanner {
                 : "Choose a target from " + String.join(" or from ", windows) + ".";
     }
 
+    /** Returns why an operator must not delete these backups, or empty if they may be deleted. */
+    public Optional<String> findDeletionObstacle(List<String> labels) {
+        return BackupDeletion.findObstacle(catalog, timelines.current(), labels);
+    }
+
     /** Describes the gaps in the WAL that retention keeps continuous. A repository without backups has none. */
     public List<String> findMissingRetainedWal(BackupSettings settings) {
         return catalog.backups().isEmpty()
                 ? List.of()
-                : findMissingWal(RetentionPlan.of(catalog, settings).continuousFrom());
+                : findMissingWal(RetentionPlan.continuousFrom(catalog, timelines.current(), settings));
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.model.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -15,8 +17,9 @@ import java.util.Optional;
  * @param duration the total time, including the checks
  * @param reachedLsn where recovery ended
  * @param archivedUntil the WAL that was available for recovery had every commit up to this time
- * @param checks what passed, or was skipped and why
+ * @param checks what passed
  * @param problems what failed; empty if the verification passed
+ * @param skipped what could not be checked, and why
  */
 @RecordBuilder
 public record VerificationReport(
@@ -27,11 +30,13 @@ public record VerificationReport(
         Optional<Lsn> reachedLsn,
         Optional<Instant> archivedUntil,
         List<String> checks,
-        List<String> problems)
+        List<String> problems,
+        List<String> skipped)
         implements VerificationReportBuilder.With {
 
     public VerificationReport {
         checks = List.copyOf(checks);
         problems = List.copyOf(problems);
+        skipped = List.copyOf(requireNonNullElse(skipped, List.of()));
     }
 }

@@ -2,37 +2,48 @@ package dev.holdfast.failover.backup.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.failover.backup.OperationStarter;
 import dev.holdfast.failover.maintenance.api.OperationView;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupDeletion;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists, takes and verifies the backups of a cluster. */
+/** Lists, takes, verifies and deletes the backups of a cluster. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}/backups", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Backups")
 class BackupsController {
+
+    private static final ProblemType NOT_FOUND = ProblemType.of(404, "backup-not-found", "No such backup");
 
     /** A request for a backup. The type defaults to {@code FULL}. */
     @Schema(name = "BackupRequest")
@@ -76,6 +87,36 @@ class BackupsController {
         BackupRequest request = requireNonNullElse(body, new BackupRequest(BackupType.FULL));
         return operations.start(
                 write, request, view -> BackupOperations.backUp(view, id, request.type(), Optional.empty()));
+    }
+
+    @DeleteMapping("/{label}")
+    @Operation(operationId = "deleteBackup", summary = "Delete a backup", description = """
+            Fails with `backup-still-needed` if the backup is a snapshot, if other backups depend on it, or if no other \
+            backup restores the latest data. Its WAL is left to retention.""")
+    @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
+    ResponseEntity<?> delete(
+            @PathVariable ClusterId id,
+            @Parameter(description = "Label of the backup.") @PathVariable String label,
+            @Parameter(description = "Whether to also delete the backups that depend on it.")
+                    @RequestParam(defaultValue = "false")
+                    boolean cascade,
+            WriteRequest write) {
+        Supplier<List<String>> labels = OperationStarter.checkInAdvance(() -> selectForDeletion(id, label, cascade));
+        return operations.start(write, cascade, view -> BackupOperations.deleteBackups(view, id, labels.get()));
+    }
+
+    /** The primary's agent repeats the check before it deletes anything. */
+    private List<String> selectForDeletion(ClusterId id, String label, boolean cascade) {
+        BackupCatalog catalog = queries.catalog(id);
+        if (catalog.backup(label).isEmpty()) {
+            throw new ProblemException(NOT_FOUND, "Cluster " + id + " has no backup with this label.");
+        }
+        List<String> labels = cascade ? BackupDeletion.withDependents(catalog, label) : List.of(label);
+        queries.findDeletionObstacle(id, catalog, labels).ifPresent(obstacle -> {
+            throw new ProblemException(
+                    BackupOperations.STILL_NEEDED, "Cannot delete backup " + label + ". " + obstacle);
+        });
+        return labels;
     }
 
     @PostMapping("/verifications")

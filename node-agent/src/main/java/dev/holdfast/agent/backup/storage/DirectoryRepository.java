@@ -5,11 +5,13 @@ import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.BaseBackup;
+import dev.holdfast.agent.postgres.clone.PageVerifier;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RetentionPlan;
@@ -26,8 +28,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,6 +70,7 @@ final class DirectoryRepository implements Repository {
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
     private static final DateTimeFormatter LABEL =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS'F'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Pattern COMPLETE = Pattern.compile("\\d{8}-\\d{6}-\\d{3}F");
     private static final Pattern SEGMENT = Pattern.compile("([0-9A-F]{24})\\.gz");
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history\\.gz");
     private static final Pattern START = Pattern.compile("START WAL LOCATION: (\\S+) \\(file (\\w+)\\)");
@@ -114,19 +119,30 @@ final class DirectoryRepository implements Repository {
         this.clock = clock;
     }
 
-    boolean exists() {
-        return Files.exists(root.resolve("database.json"));
+    /** Returns false only for a repository that has no content at all. */
+    private boolean exists() throws IOException, PostgresException {
+        Path index = root.resolve("database.json");
+        if (!Files.notExists(index)) {
+            return true;
+        }
+        for (Path directory : List.of(wal(), root.resolve("backups"))) {
+            if (!Files.notExists(directory) && !names(directory).isEmpty()) {
+                throw new PostgresException(index + " is missing, although " + directory
+                        + " is not empty; put the file back, or declare another location");
+            }
+        }
+        return false;
     }
 
     @Override
-    public Summary summarize() throws IOException {
+    public Summary summarize() throws IOException, PostgresException {
         if (!exists()) {
             return new Summary(Optional.empty(), Set.of());
         }
         return new Summary(
                 Optional.of(database().systemIdentifier()),
                 names(root.resolve("backups")).stream()
-                        .filter(label -> !label.endsWith(INCOMPLETE))
+                        .filter(COMPLETE.asMatchPredicate())
                         .collect(Collectors.toSet()));
     }
 
@@ -138,8 +154,12 @@ final class DirectoryRepository implements Repository {
         Database database = database();
         List<Backup> backups = new ArrayList<>();
         for (String label : names(root.resolve("backups"))) {
-            if (!label.endsWith(INCOMPLETE)) {
-                backups.add(read(directoryOf(label).resolve("backup.json"), Backup.class));
+            if (COMPLETE.matcher(label).matches()) {
+                Backup backup = inspect(label);
+                // A backup that was deleted meanwhile is not a damaged one.
+                if (!Files.notExists(directoryOf(label))) {
+                    backups.add(backup);
+                }
             }
         }
         backups.sort(Comparator.comparingInt(Backup::timeline).thenComparing(Backup::startLsn));
@@ -159,6 +179,59 @@ final class DirectoryRepository implements Repository {
         }
         return new BackupCatalog(
                 Optional.of(database.systemIdentifier()), database.segmentSize(), backups, ranges, timelines);
+    }
+
+    /** Reads the description of a backup, and compares it with the files that exist. */
+    private Backup inspect(String label) throws IOException {
+        Path directory = directoryOf(label);
+        Backup backup;
+        try {
+            backup = MAPPER.readValue(Files.readAllBytes(directory.resolve("backup.json")), Backup.class);
+        } catch (NoSuchFileException | JacksonException e) {
+            Instant startedAt = LABEL.parse(label, Instant::from);
+            String detail = "Its backup.json is " + (e instanceof JacksonException ? "damaged" : "missing")
+                    + ", so retention deletes nothing.";
+            return new Backup(
+                    label,
+                    BackupType.FULL,
+                    startedAt,
+                    startedAt,
+                    1,
+                    Lsn.ZERO,
+                    Lsn.ZERO,
+                    0,
+                    0,
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    BackupIntegrity.CORRUPT,
+                    Optional.of(new BackupDefect(BackupDefect.Kind.UNREADABLE_METADATA, detail)));
+        }
+        long missing = backup.databaseBytes() - sizeOf(directory.resolve("data"));
+        if (missing <= 0 && Files.exists(directory.resolve("manifest"))) {
+            return backup;
+        }
+        String detail = missing > 0 ? missing + " bytes of its files are missing." : "Its manifest is missing.";
+        return backup.withDefect(Optional.of(new BackupDefect(BackupDefect.Kind.DAMAGED_FILES, detail)));
+    }
+
+    /** Returns the bytes in a file or a tree; 0 if it does not exist. */
+    private static long sizeOf(Path path) throws IOException {
+        try {
+            BasicFileAttributes attributes =
+                    Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (!attributes.isDirectory()) {
+                return attributes.size();
+            }
+            long size = 0;
+            for (String name : names(path)) {
+                size += sizeOf(path.resolve(name));
+            }
+            return size;
+        } catch (NoSuchFileException _) {
+            return 0;
+        }
     }
 
     @Override
@@ -205,10 +278,13 @@ final class DirectoryRepository implements Repository {
         try {
             binaries.createDirectory(directory);
             binaries.createDirectory(data);
+            PageVerifier pages = new PageVerifier(Math.toIntExact(setting("block_size")), setting("segment_size"));
+            boolean isChecked = annotations.containsKey(PAGES_CHECKED);
             Lsn stop = BaseBackup.copy(
                     local.sqlClient(),
                     local.timeouts().copy(),
                     data,
+                    isChecked ? pages : BaseBackup.Inspector.NONE,
                     percent -> progress.report("Copying files to the repository", Optional.of(percent)));
             Instant completedAt = clock.instant();
             progress.report("Computing checksums");
@@ -231,8 +307,12 @@ final class DirectoryRepository implements Repository {
                     Optional.ofNullable(annotations.get(SNAPSHOT)),
                     Optional.empty(),
                     Optional.ofNullable(annotations.get(JOB)),
-                    BackupIntegrity.NOT_CHECKED,
-                    Optional.empty());
+                    isChecked ? BackupIntegrity.CLEAN : BackupIntegrity.NOT_CHECKED,
+                    Optional.of(pages.invalidPages())
+                            .filter(invalid -> !invalid.isEmpty())
+                            .map(invalid -> new BackupDefect(
+                                    BackupDefect.Kind.INVALID_PAGES,
+                                    "It has invalid pages, such as " + String.join(", ", invalid) + ".")));
             progress.report("Waiting for the backup's WAL to be archived");
             awaitWal(backup);
             DurableFile.write(directory.resolve("backup.json"), MAPPER.writeValueAsString(backup));
@@ -243,6 +323,11 @@ final class DirectoryRepository implements Repository {
         } finally {
             FileTree.delete(directory); // It may have filled the disk.
         }
+    }
+
+    private long setting(String name) throws PostgresException {
+        return Long.parseLong(local.queryValue("SELECT setting FROM pg_settings WHERE name = ?", name)
+                .orElseThrow());
     }
 
     private void awaitWal(Backup backup) throws IOException, PostgresException, InterruptedException {
@@ -274,14 +359,13 @@ final class DirectoryRepository implements Repository {
     @Override
     public void restore(Backup backup, Path target, Progress progress) throws IOException, PostgresException {
         Path source = directoryOf(backup.label()).resolve("data");
-        String damaged = "Backup " + backup.label() + " is damaged: ";
         long copied = 0;
         try (BufferedReader lines = Files.newBufferedReader(source.resolveSibling("manifest"))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String[] fields = line.split(" ", 2);
                 Path copy = target.resolve(fields[fields.length - 1]).normalize();
                 if (fields.length < 2 || !copy.startsWith(target)) {
-                    throw new PostgresException(damaged + "its manifest is malformed");
+                    throw damaged(backup, "its manifest is malformed");
                 }
                 if (fields[0].equals(DIRECTORY)) {
                     binaries.createDirectory(copy);
@@ -289,7 +373,7 @@ final class DirectoryRepository implements Repository {
                 }
                 Path file = source.resolve(fields[1]);
                 if (Files.notExists(file)) {
-                    throw new PostgresException(damaged + fields[1] + " is missing");
+                    throw damaged(backup, fields[1] + " is missing");
                 }
                 Files.createFile(
                         copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -297,7 +381,7 @@ final class DirectoryRepository implements Repository {
                 try (OutputStream output =
                         Files.newOutputStream(copy, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
                     if (!Checksums.copy(file, output, ALGORITHM).equals(fields[0])) {
-                        throw new PostgresException(damaged + "the checksum of " + fields[1] + " is wrong");
+                        throw damaged(backup, "the checksum of " + fields[1] + " is wrong");
                     }
                 }
                 copied += Files.size(copy);
@@ -306,8 +390,12 @@ final class DirectoryRepository implements Repository {
             }
         }
         if (copied != backup.databaseBytes()) {
-            throw new PostgresException(damaged + "its manifest is incomplete");
+            throw damaged(backup, "its manifest is incomplete");
         }
+    }
+
+    private static DamagedBackupException damaged(Backup backup, String finding) {
+        return new DamagedBackupException(backup.label(), List.of(backup.label()), finding);
     }
 
     @Override
@@ -320,37 +408,30 @@ final class DirectoryRepository implements Repository {
         Path file = directoryOf(backup.label()).resolve("backup.json");
         Backup stored = read(file, Backup.class);
         Optional<String> text = Optional.of(value).filter(present -> !present.isEmpty());
-        Backup changed =
-                name.equals(SNAPSHOT) ? stored.withSnapshot(text) : stored.withVerifiedAt(text.map(Instant::parse));
+        Backup changed = switch (name) {
+            case SNAPSHOT -> stored.withSnapshot(text);
+            case VERIFIED -> stored.withVerifiedAt(text.map(Instant::parse));
+            // No verification disproves the checksums that were wrong in the copy.
+            case DEFECT ->
+                stored.hasDefect(BackupDefect.Kind.INVALID_PAGES)
+                        ? stored
+                        : stored.withDefect(text.map(Repository::parseDefect))
+                                .withIntegrity(stored.isCorrupt() ? BackupIntegrity.NOT_CHECKED : stored.integrity());
+            default -> throw new IllegalArgumentException("Unknown annotation " + name);
+        };
         DurableFile.write(file, MAPPER.writeValueAsString(changed));
     }
 
     @Override
-    public void expire(BackupCatalog catalog, RetentionPlan plan) throws IOException {
-        for (Backup backup : plan.expired()) {
-            DurableFile.rename(directoryOf(backup.label()), directoryOf(backup.label() + INCOMPLETE));
-        }
-        deleteIncomplete();
-        long size = catalog.segmentSize();
-        List<Backup> kept = catalog.backups().stream()
-                .filter(backup -> !plan.expired().contains(backup))
-                .toList();
-        // After a restore, a newer backup can start at a lower LSN.
-        long continuousFrom = kept.stream()
-                .dropWhile(backup -> !backup.equals(plan.continuousFrom()))
-                .mapToLong(backup -> backup.startLsn().value() / size)
-                .min()
-                .orElseThrow();
+    public void delete(Backup backup) throws IOException {
+        discard(backup.label());
+    }
+
+    @Override
+    public void deleteWal(RetentionPlan plan, long segmentSize) throws IOException {
         for (String name : names(wal())) {
-            if (name.matches("[0-9A-F]{24}\\..*")) {
-                long segment = WalFiles.segmentNumber(name, size);
-                boolean needed = segment >= continuousFrom
-                        || kept.stream()
-                                .anyMatch(backup -> backup.startLsn().value() / size <= segment
-                                        && segment <= backup.stopLsn().value() / size);
-                if (!needed) {
-                    Files.deleteIfExists(wal().resolve(name));
-                }
+            if (WalFiles.isExpired(name, plan, segmentSize)) {
+                Files.deleteIfExists(wal().resolve(name));
             }
         }
     }
@@ -358,9 +439,16 @@ final class DirectoryRepository implements Repository {
     private void deleteIncomplete() throws IOException {
         for (String name : names(root.resolve("backups"))) {
             if (name.endsWith(INCOMPLETE)) {
-                FileTree.delete(directoryOf(name));
+                discard(name);
             }
         }
+    }
+
+    /** After the rename, nothing lists the directory, and a former primary that still writes to it cannot complete it. */
+    private void discard(String name) throws IOException {
+        Path renamed = directoryOf(name + INCOMPLETE);
+        DurableFile.rename(directoryOf(name), renamed);
+        FileTree.delete(renamed);
     }
 
     private Path wal() {

@@ -3,6 +3,7 @@ package dev.holdfast.agent.backup.storage;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.api.backup.BackupLocation;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -39,6 +39,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,10 +51,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class PgBackRestRepository implements Repository {
 
+    private static final Logger log = LoggerFactory.getLogger(PgBackRestRepository.class);
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{16}/([0-9A-F]{24})-[0-9a-f]{40}(\\.\\w+)?");
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
     private static final Pattern LABEL = Pattern.compile("\\d{8}-\\d{6}F(_\\d{8}-\\d{6}[DI])?");
+    private static final Pattern ARCHIVE_ID = Pattern.compile("[0-9.]+-\\d+");
+    private static final Pattern WAL_DIRECTORY = Pattern.compile("[0-9A-F]{16}");
     private static final Pattern LINE = Pattern.compile("\n");
 
     /** A listing is a single line of JSON, with an entry for each of possibly millions of segments. */
@@ -99,6 +104,7 @@ final class PgBackRestRepository implements Repository {
     public Summary summarize() throws IOException, PostgresException, InterruptedException {
         JsonNode stanza = info();
         if (stanza.path("db").isEmpty()) {
+            requireNoContent();
             return new Summary(Optional.empty(), Set.of());
         }
         JsonNode database = currentDatabase(stanza);
@@ -115,6 +121,7 @@ final class PgBackRestRepository implements Repository {
     public BackupCatalog list() throws IOException, PostgresException, InterruptedException {
         JsonNode stanza = info();
         if (stanza.path("db").isEmpty()) {
+            requireNoContent();
             return BackupCatalog.EMPTY;
         }
         JsonNode database = currentDatabase(stanza);
@@ -153,16 +160,69 @@ final class PgBackRestRepository implements Repository {
         return new BackupCatalog(
                 Optional.of(database.path("system-id").asString()),
                 segmentSize,
-                backups.stream().map(PgBackRestRepository::toBackup).toList(),
+                checkFiles(backups.stream().map(PgBackRestRepository::toBackup).toList()),
                 ranges,
                 timelines);
+    }
+
+    /** {@code info} reports a stanza that has lost its index in the same way as one that is being created. */
+    private void requireNoContent() throws IOException, PostgresException, InterruptedException {
+        if (!backupDirectories().isEmpty()
+                || !names("archive/" + location.stanza(), ARCHIVE_ID).isEmpty()) {
+            throw new PostgresException("backup.info is missing, although the " + location
+                    + " has backups or WAL; put the file back, or declare another location");
+        }
+    }
+
+    private List<Backup> checkFiles(List<Backup> backups) throws IOException, PostgresException, InterruptedException {
+        if (backups.isEmpty()) {
+            return backups;
+        }
+        PgBackRestInventory inventory = new PgBackRestInventory();
+        run(
+                List.of(),
+                List.of("repo-ls", "--recurse", "--output=json", "--log-level-console=error", backupPath()),
+                LISTING_TIMEOUT,
+                inventory::add);
+        List<Backup> assessed = inventory.assess(backups);
+        if (assessed.stream().noneMatch(backup -> backup.hasDefect(BackupDefect.Kind.DAMAGED_FILES))) {
+            return assessed;
+        }
+        // A backup that was deleted during the listing is not a damaged one.
+        List<String> remaining = listedLabels();
+        return assessed.stream()
+                .filter(backup -> remaining.contains(backup.label()))
+                .toList();
+    }
+
+    private List<String> listedLabels() throws IOException, PostgresException, InterruptedException {
+        return info().path("backup")
+                .valueStream()
+                .map(backup -> backup.path("label").asString())
+                .toList();
+    }
+
+    private String backupPath() {
+        return "backup/" + location.stanza();
+    }
+
+    private List<String> backupDirectories() throws IOException, PostgresException, InterruptedException {
+        return names(backupPath(), LABEL);
+    }
+
+    private List<String> names(String directory, Pattern pattern)
+            throws IOException, PostgresException, InterruptedException {
+        return query("repo-ls", "--sort=asc", directory)
+                .lines()
+                .filter(pattern.asMatchPredicate())
+                .toList();
     }
 
     /** {@code info} exits with 0 even if it cannot read the repository. */
     private JsonNode info() throws IOException, PostgresException, InterruptedException {
         JsonNode stanza = queryJson("info").path(0);
         JsonNode status = stanza.at("/repo/0/status");
-        if (!READABLE.contains(status.path("code").asInt(0))) {
+        if (!READABLE.contains(status.path("code").asInt(-1))) {
             throw failure("info", status.path("message").asString(""));
         }
         return stanza;
@@ -222,9 +282,13 @@ final class PgBackRestRepository implements Repository {
                 annotation.apply(SNAPSHOT),
                 annotation.apply(VERIFIED).map(Instant::parse),
                 annotation.apply(JOB),
-                BackupIntegrity.NOT_CHECKED,
-                Optional.of(new BackupDefect(BackupDefect.Kind.INVALID_PAGES, "It has pages with wrong checksums."))
-                        .filter(_ -> backup.path("error").asBoolean(false)));
+                annotation.apply(PAGES_CHECKED).isPresent()
+                                && backup.path("error").isBoolean()
+                        ? BackupIntegrity.CLEAN
+                        : BackupIntegrity.NOT_CHECKED,
+                backup.path("error").asBoolean(false)
+                        ? Optional.of(new BackupDefect(BackupDefect.Kind.INVALID_PAGES, "It has invalid pages."))
+                        : annotation.apply(DEFECT).map(Repository::parseDefect));
     }
 
     @Override
@@ -282,32 +346,38 @@ final class PgBackRestRepository implements Repository {
                 "--no-resume",
                 "--archive-timeout=600"));
         annotations.forEach((name, value) -> arguments.add("--annotation=" + name + "=" + value));
+        List<String> earlier = backupDirectories();
         try {
             // The primary's clients take precedence.
             transfer(List.of("nice"), arguments, "Copying files to the repository", progress);
         } catch (PostgresException failure) {
             try {
-                deleteIncomplete();
-            } catch (PostgresException e) {
+                deleteIncomplete(earlier);
+            } catch (IOException | PostgresException e) {
                 failure.addSuppressed(e);
             }
             throw failure;
         }
     }
 
-    /** pgBackRest keeps a failed backup until the next one. If it has filled the repository, it blocks WAL archiving. */
-    private void deleteIncomplete() throws IOException, PostgresException, InterruptedException {
-        String newest = info().path("backup")
-                .valueStream()
-                .map(backup -> backup.path("label").asString())
-                .max(Comparator.naturalOrder())
-                .orElse("");
-        String directory = "backup/" + location.stanza();
-        for (String name : query("repo-ls", directory).lines().toList()) {
-            if (LABEL.matcher(name).matches() && name.compareTo(newest) > 0) {
-                run(List.of(), List.of("repo-rm", "--recurse", directory + "/" + name), UNLIMITED, _ -> {});
+    /**
+     * Deletes the directory of the backup that has just failed. pgBackRest keeps it until the next backup, and if it has
+     * filled the repository, it blocks WAL archiving. With several new directories, another host is writing too.
+     */
+    private void deleteIncomplete(List<String> earlier) throws IOException, PostgresException, InterruptedException {
+        List<String> created = backupDirectories().stream()
+                .filter(name -> !earlier.contains(name))
+                .toList();
+        if (created.size() == 1 && !listedLabels().contains(created.getFirst())) {
+            String directory = backupPath() + "/" + created.getFirst();
+            if (query("repo-ls", directory).lines().noneMatch("backup.manifest"::equals)) {
+                remove(directory);
             }
         }
+    }
+
+    private void remove(String path) throws IOException, PostgresException, InterruptedException {
+        run(List.of(), List.of("repo-rm", "--recurse", path), UNLIMITED, _ -> {});
     }
 
     @Override
@@ -326,10 +396,16 @@ final class PgBackRestRepository implements Repository {
         } catch (PostgresException e) {
             progress.report("Looking for damaged files");
             List<String> damaged = findDamagedFiles(backup);
-            throw damaged.isEmpty()
-                    ? e
-                    : new PostgresException(
-                            "Backup " + backup.label() + " is damaged: " + String.join("; ", damaged), e);
+            if (damaged.isEmpty()) {
+                throw e;
+            }
+            List<String> holders = Stream.concat(Stream.of(backup.label()), backup.dependsOn().stream())
+                    .filter(label -> damaged.stream().anyMatch(finding -> finding.contains(label + "/")))
+                    .toList();
+            DamagedBackupException failure =
+                    new DamagedBackupException(backup.label(), holders, String.join("; ", damaged));
+            failure.initCause(e);
+            throw failure;
         }
     }
 
@@ -359,29 +435,62 @@ final class PgBackRestRepository implements Repository {
     }
 
     @Override
+    public Backup explain(Backup backup) throws IOException, PostgresException, InterruptedException {
+        if (!backup.hasDefect(BackupDefect.Kind.INVALID_PAGES)) {
+            return backup;
+        }
+        String files = queryJson("info", "--set=" + backup.label())
+                .at("/0/backup/0/error-list")
+                .valueStream()
+                .limit(5)
+                .map(JsonNode::asString)
+                .collect(Collectors.joining(", "));
+        return backup.withDefect(Optional.of(
+                new BackupDefect(BackupDefect.Kind.INVALID_PAGES, "It has invalid pages in " + files + ".")));
+    }
+
+    @Override
     public void annotate(Backup backup, String name, String value)
             throws IOException, PostgresException, InterruptedException {
         query("annotate", "--set=" + backup.label(), "--annotation=" + name + "=" + value);
     }
 
     @Override
-    public void expire(BackupCatalog catalog, RetentionPlan plan)
+    public void delete(Backup backup) throws IOException, PostgresException, InterruptedException {
+        run(
+                List.of(),
+                List.of("expire", "--repo1-retention-full=9999999", "--set=" + backup.label()),
+                UNLIMITED,
+                _ -> {});
+    }
+
+    /**
+     * pgBackRest's own archive retention is not used. It orders WAL by name regardless of the history, deletes the
+     * history files of kept backups, and deletes the WAL of earlier major versions.
+     */
+    @Override
+    public void deleteWal(RetentionPlan plan, long segmentSize)
             throws IOException, PostgresException, InterruptedException {
-        String keepAll = "--repo1-retention-full=9999999";
-        for (Backup backup : plan.expired()) {
-            run(List.of(), List.of("expire", keepAll, "--set=" + backup.label()), UNLIMITED, _ -> {});
+        String archive = archivePath(currentDatabase(info()));
+        long perDirectory = (1L << 32) / segmentSize;
+        for (String prefix : names(archive, WAL_DIRECTORY)) {
+            String directory = archive + "/" + prefix;
+            long timeline = WalDirectory.timelineOf(prefix);
+            long first = WalFiles.segmentNumber(prefix + "00000000", segmentSize);
+            long kept = LongStream.range(first, first + perDirectory)
+                    .filter(segment -> plan.keepsWal(timeline, segment))
+                    .count();
+            if (kept == 0) {
+                remove(directory);
+            } else if (kept < perDirectory) {
+                for (String name :
+                        query("repo-ls", "--sort=asc", directory).lines().toList()) {
+                    if (WalFiles.isExpired(name, plan, segmentSize)) {
+                        remove(directory + "/" + name);
+                    }
+                }
+            }
         }
-        // With this type, backups of every type are counted.
-        long backupsWithWal = catalog.backups().stream()
-                .dropWhile(backup -> !backup.equals(plan.continuousFrom()))
-                .filter(backup -> !plan.expired().contains(backup))
-                .count();
-        List<String> arguments = List.of(
-                "expire",
-                keepAll,
-                "--repo1-retention-archive-type=incr",
-                "--repo1-retention-archive=" + backupsWithWal);
-        run(List.of(), arguments, UNLIMITED, _ -> {});
     }
 
     private void transfer(List<String> prefix, List<String> arguments, String phase, Progress progress)
@@ -389,20 +498,15 @@ final class PgBackRestRepository implements Repository {
         List<String> all = new ArrayList<>(arguments);
         all.addAll(List.of("--process-max=" + processes(), "--log-level-console=detail"));
         progress.report(phase, Optional.of(0));
-        AtomicReference<String> corruption = new AtomicReference<>("");
         run(prefix, all, UNLIMITED, line -> {
             if (line.contains("WARN: invalid page checksum")) {
-                corruption.compareAndSet("", line.substring(line.indexOf("invalid")));
+                log.warn("pgBackRest: {}", line.substring(line.indexOf("invalid")));
             }
             Matcher percent = PERCENT.matcher(line);
             if (percent.find()) {
                 progress.report(phase, Optional.of(Integer.valueOf(percent.group(1))));
             }
         });
-        // pgBackRest only warns. The failure keeps retention from deleting the backups that predate the corruption.
-        if (!corruption.get().isEmpty()) {
-            throw new PostgresException("The database is corrupt, and so is the new backup: " + corruption.get());
-        }
     }
 
     private int processes() {
@@ -439,6 +543,7 @@ final class PgBackRestRepository implements Repository {
         Map<String, String> environment = new HashMap<>(options(settings.data()));
         environment.putAll(Map.of(
                 "PGHOST", "127.0.0.1", "PGPASSWORD", settings.credentials().password()));
+        environment.put("PGOPTIONS", PostgresClient.sessionOptions(binaries.majorVersion()));
         Pattern separator = arguments.contains("--recurse") ? LINE_OR_ENTRY : LINE;
         List<String> error = new CopyOnWriteArrayList<>();
         Optional<Integer> exitCode =

@@ -3,10 +3,12 @@ package dev.holdfast.agent.backup.storage;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RetentionPlan;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,27 @@ public interface Repository {
     /** The annotation with the ID of the job that took the backup. */
     String JOB = "holdfast-job";
 
+    /** The annotation of a backup that was taken with data checksums enabled, so that its pages were checked. */
+    String PAGES_CHECKED = "holdfast-pages-checked";
+
+    /** The annotation with the defect that the last verification found: its kind, a space and its detail. */
+    String DEFECT = "holdfast-defect";
+
+    /** Returns the value of a {@link #DEFECT} annotation. */
+    static String formatDefect(BackupDefect defect) {
+        return defect.kind() + " " + defect.detail();
+    }
+
+    /** Parses the value of a {@link #DEFECT} annotation. An unknown kind counts as a failed verification. */
+    static BackupDefect parseDefect(String value) {
+        return new BackupDefect(
+                Arrays.stream(BackupDefect.Kind.values())
+                        .filter(kind -> value.startsWith(kind + " "))
+                        .findFirst()
+                        .orElse(BackupDefect.Kind.FAILED_VERIFICATION),
+                value.substring(value.indexOf(' ') + 1));
+    }
+
     /**
      * What a repository holds besides WAL.
      *
@@ -34,7 +57,11 @@ public interface Repository {
     /** Reads the repository without listing its WAL, in a time that does not grow with the archive. */
     Summary summarize() throws IOException, PostgresException, InterruptedException;
 
-    /** Lists the backups and all WAL, which can take many minutes. */
+    /**
+     * Lists the backups and all WAL, which can take many minutes, and checks that the files of each backup exist.
+     *
+     * @throws PostgresException if it cannot be read, or has content but no index. It is never reported as empty then
+     */
     BackupCatalog list() throws IOException, PostgresException, InterruptedException;
 
     /** Prepares the repository for the local primary's database, unless that is already done. */
@@ -51,20 +78,32 @@ public interface Repository {
      */
     String restoreScript(Path data) throws IOException, PostgresException;
 
-    /** Backs up the local primary. The backup is listed only when its WAL is archived. */
+    /** Backs up the local primary. The backup is listed only when its WAL is archived, even if it is corrupt. */
     void backUp(BackupType type, Map<String, String> annotations, Progress progress)
             throws IOException, PostgresException, InterruptedException;
 
-    /** Copies a backup to an empty directory, and fails with the name of any file whose checksum is wrong. */
+    /**
+     * Copies a backup to an empty directory.
+     *
+     * @throws DamagedBackupException if a file is missing or its checksum is wrong
+     */
     void restore(Backup backup, Path target, Progress progress)
             throws IOException, PostgresException, InterruptedException;
 
     /** Fails if a segment that {@link #restoreScript} has fetched differs from the one that was archived. */
     void verifySegment(String name, Path fetched) throws IOException, PostgresException, InterruptedException;
 
+    /** Returns the backup with the details of its defect that are too expensive for a listing. */
+    default Backup explain(Backup backup) throws IOException, PostgresException, InterruptedException {
+        return backup;
+    }
+
     /** Sets an annotation, or removes it if the value is empty. */
     void annotate(Backup backup, String name, String value) throws IOException, PostgresException, InterruptedException;
 
-    /** Deletes the expired backups, and the WAL that the remaining ones do not need. */
-    void expire(BackupCatalog catalog, RetentionPlan plan) throws IOException, PostgresException, InterruptedException;
+    /** Deletes a backup on which no other depends, but not its WAL. */
+    void delete(Backup backup) throws IOException, PostgresException, InterruptedException;
+
+    /** Deletes the segments that the plan does not keep, and no timeline history file. The size is in bytes. */
+    void deleteWal(RetentionPlan plan, long segmentSize) throws IOException, PostgresException, InterruptedException;
 }

@@ -3,6 +3,7 @@ package dev.holdfast.agent.backup.storage;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.WalRange;
 import java.time.Instant;
@@ -30,6 +31,12 @@ public final class WalFiles {
                 && ranges.getLast().lastSegment() == number - 1;
         long first = continues ? ranges.removeLast().firstSegment() : number;
         ranges.add(new WalRange(timeline, first, number, archivedAt));
+    }
+
+    /** Returns whether the file belongs to a segment that the plan does not keep. A timeline history file never does. */
+    static boolean isExpired(String name, RetentionPlan plan, long segmentSize) {
+        return name.matches("[0-9A-F]{24}([.-].*)?")
+                && !plan.keepsWal(WalDirectory.timelineOf(name), segmentNumber(name, segmentSize));
     }
 
     static Timeline timeline(String fileName, String content) throws PostgresException {

@@ -60,8 +60,25 @@ public final class BaseBackup {
 
     private final Connection connection;
     private final Path target;
+    private final Inspector inspector;
+    private Lsn start = Lsn.ZERO;
 
-    private BaseBackup(Connection connection, Path target) {
+    /** Examines the bytes that are copied. */
+    public interface Inspector {
+
+        Inspector NONE = (_, _, _, _, _) -> {};
+
+        /**
+         * Receives a part of a file, which begins at a page boundary.
+         *
+         * @param start the LSN at which the backup began
+         * @throws SQLException if a query on the backup's connection fails, which fails the backup
+         */
+        void inspect(Connection connection, Lsn start, String path, long offset, byte[] chunk) throws SQLException;
+    }
+
+    private BaseBackup(Connection connection, Path target, Inspector inspector) {
+        this.inspector = inspector;
         this.connection = connection;
         this.target = target;
     }
@@ -72,10 +89,11 @@ public final class BaseBackup {
      * @param progress receives the percentage of files that are copied
      * @return the LSN up to which WAL must be replayed to make the copy consistent
      */
-    public static Lsn copy(PostgresClient upstream, Duration callTimeout, Path target, IntConsumer progress)
+    public static Lsn copy(
+            PostgresClient upstream, Duration callTimeout, Path target, Inspector inspector, IntConsumer progress)
             throws PostgresException, InterruptedException {
         try (Connection connection = upstream.connect(callTimeout)) {
-            return new BaseBackup(connection, target).copy(progress);
+            return new BaseBackup(connection, target, inspector).copy(progress);
         } catch (SQLException | IOException e) {
             throw new PostgresException("Base backup failed: " + e.getMessage(), e);
         }
@@ -94,10 +112,10 @@ public final class BaseBackup {
     private Lsn copy(IntConsumer progress) throws SQLException, IOException, InterruptedException {
         boolean hasBackupStart = connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_OF_BACKUP_START;
         // Request a fast checkpoint, because the cluster lacks a standby until the copy is complete.
-        run(
-                hasBackupStart
-                        ? "SELECT pg_backup_start('holdfast', true)"
-                        : "SELECT pg_start_backup('holdfast', true, false)");
+        String startQuery = hasBackupStart
+                ? "SELECT pg_backup_start('holdfast', true)"
+                : "SELECT pg_start_backup('holdfast', true, false)";
+        start = Lsn.parse(PostgresClient.queryValue(connection, startQuery).orElseThrow());
         List<Entry> entries = list();
         int done = 0;
         for (Entry entry : entries) {
@@ -147,6 +165,7 @@ public final class BaseBackup {
                 int length = CHUNK_SIZE;
                 while (length == CHUNK_SIZE) {
                     byte[] chunk = readChunk(read, path, offset);
+                    inspector.inspect(connection, start, path, offset, chunk);
                     out.write(chunk);
                     length = chunk.length;
                     offset += length;
@@ -175,12 +194,6 @@ public final class BaseBackup {
             Files.write(file, String.valueOf(row.getString(1)).getBytes(StandardCharsets.UTF_8));
             DurableFile.copyOwner(target, file);
             return Lsn.parse(row.getString(2));
-        }
-    }
-
-    private void run(String query) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(query);
         }
     }
 

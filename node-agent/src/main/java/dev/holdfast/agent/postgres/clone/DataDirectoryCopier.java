@@ -60,7 +60,7 @@ public final class DataDirectoryCopier {
     private void copy(Endpoint upstream, PostgresClient source) throws PostgresException, InterruptedException {
         binaries.createDirectory(swap.stagingDirectory());
         if (!binaries.has("pg_basebackup")) {
-            BaseBackup.copy(source, timeouts.copy(), swap.stagingDirectory(), _ -> {});
+            BaseBackup.copy(source, timeouts.copy(), swap.stagingDirectory(), BaseBackup.Inspector.NONE, _ -> {});
             return;
         }
         List<String> arguments =

@@ -125,6 +125,11 @@ public final class PostgresClient implements AutoCloseable {
         this.pool = pool;
     }
 
+    /** Returns the {@code PGOPTIONS} that give a tool's session the same settings as the agent's own. */
+    public static String sessionOptions(int majorVersion) {
+        return SESSION_OPTIONS + (majorVersion >= 17 ? " -c transaction_timeout=0" : "");
+    }
+
     /** Returns a client that pools a few connections, because each new one costs a process and a handshake. */
     public PostgresClient withConnectionPool() {
         // Not a BasicDataSource: it opens and discards a test connection first, which would delay a failover.

@@ -210,6 +210,7 @@ public final class OperationDecider<A> {
 
     private void end(OperationStep step, StepHandler<A> handler, StepResult result) {
         boolean retry = result.state() == StepState.FAILED
+                && result.retryable()
                 && step.attempts() < handler.maxAttempts()
                 && skipIfStopping(step, handler).isEmpty();
         OperationStep ended = step.ended(result.state(), input.now(), result.detail());

@@ -1,0 +1,71 @@
+package dev.holdfast.agent.backup;
+
+import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupDefect;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Records the result of a verification in the repository, where retention and later restores find it. */
+final class VerificationMarks {
+
+    private static final int MAX_DETAIL_LENGTH = 500;
+
+    /**
+     * Why a verification failed.
+     *
+     * @param damaged the labels of the backups that it has shown to be damaged; empty if the cause may lie elsewhere
+     */
+    record Finding(List<String> damaged, String detail) {}
+
+    private VerificationMarks() {}
+
+    /** Marks the backup as verified if there is no finding, and returns further reasons for the verification to fail. */
+    static List<String> record(Repository repository, Backup backup, Instant startedAt, Optional<Finding> finding)
+            throws InterruptedException {
+        try {
+            if (finding.isPresent()) {
+                recordFailure(repository, backup, finding.get());
+                return List.of();
+            }
+            if (backup.defect().isPresent()) {
+                repository.annotate(backup, Repository.DEFECT, "");
+                // amcheck does not read every page, so it cannot disprove the defects that remain.
+                Optional<Backup> corrupt =
+                        repository.list().backup(backup.label()).filter(Backup::isCorrupt);
+                if (corrupt.isPresent()) {
+                    return List.of(corrupt.get().describeCorruption());
+                }
+            }
+            repository.annotate(backup, Repository.VERIFIED, startedAt.toString());
+            return List.of();
+        } catch (IOException | PostgresException e) {
+            return List.of("Cannot record the result in the repository: " + JobRunner.describe(e));
+        }
+    }
+
+    private static void recordFailure(Repository repository, Backup backup, Finding finding)
+            throws IOException, PostgresException, InterruptedException {
+        String detail = "A verification failed: " + VisibleText.sanitize(finding.detail(), MAX_DETAIL_LENGTH);
+        if (!finding.damaged().isEmpty()) {
+            BackupCatalog catalog = repository.list();
+            for (Backup damaged : finding.damaged().stream()
+                    .flatMap(label -> catalog.backup(label).stream())
+                    .toList()) {
+                mark(repository, damaged, BackupDefect.Kind.DAMAGED_FILES, detail);
+            }
+        } else if (!backup.isCorrupt()) {
+            mark(repository, backup, BackupDefect.Kind.FAILED_VERIFICATION, detail);
+        }
+    }
+
+    private static void mark(Repository repository, Backup backup, BackupDefect.Kind kind, String detail)
+            throws IOException, PostgresException, InterruptedException {
+        repository.annotate(backup, Repository.DEFECT, Repository.formatDefect(new BackupDefect(kind, detail)));
+    }
+}

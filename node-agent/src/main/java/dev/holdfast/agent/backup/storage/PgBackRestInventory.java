@@ -1,0 +1,78 @@
+package dev.holdfast.agent.backup.storage;
+
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupDefect;
+import dev.holdfast.model.backup.BackupIntegrity;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds missing and truncated files of pgBackRest backups, which {@code info} does not notice. The sizes of a backup's
+ * files add up to the {@code repository.delta} that {@code info} reports, so no manifest has to be read.
+ */
+final class PgBackRestInventory {
+
+    private static final Pattern FILE =
+            Pattern.compile("\"(\\d{8}-[^/\"]+)/(.+)\":\\{\"type\":\"file\",\"size\":(\\d+)");
+
+    private final Map<String, Long> bytes = new HashMap<>();
+    private final Set<String> withManifest = new HashSet<>();
+
+    /** Adds an entry of the recursive JSON listing of the stanza's backup directory. */
+    void add(String entry) {
+        Matcher file = FILE.matcher(entry);
+        if (!file.find()) {
+            return;
+        }
+        if (file.group(2).equals("backup.manifest")) {
+            withManifest.add(file.group(1));
+        } else if (!file.group(2).equals("backup.manifest.copy")) {
+            bytes.merge(file.group(1), Long.parseLong(file.group(3)), Long::sum);
+        }
+    }
+
+    /** Returns the backups, which must be oldest first, with the defects of their files and of their dependencies. */
+    List<Backup> assess(List<Backup> backups) {
+        Map<String, Backup> assessed = new LinkedHashMap<>();
+        for (Backup backup : backups) {
+            Optional<BackupDefect> damage = findMissingFiles(backup)
+                    .or(() -> findDamagedDependency(backup, assessed))
+                    .map(detail -> new BackupDefect(BackupDefect.Kind.DAMAGED_FILES, detail));
+            Backup result = backup.withDefect(damage.or(backup::defect));
+            boolean inheritsUncheckedFiles = backup.dependsOn().stream()
+                    .flatMap(label -> Optional.ofNullable(assessed.get(label)).stream())
+                    .anyMatch(base -> base.integrity() == BackupIntegrity.NOT_CHECKED);
+            assessed.put(
+                    backup.label(),
+                    inheritsUncheckedFiles ? result.withIntegrity(BackupIntegrity.NOT_CHECKED) : result);
+        }
+        return List.copyOf(assessed.values());
+    }
+
+    /** With hard links, a backup's directory also holds the files of its dependencies, so a larger sum is no defect. */
+    private Optional<String> findMissingFiles(Backup backup) {
+        if (!withManifest.contains(backup.label())) {
+            return Optional.of("Its backup.manifest is missing.");
+        }
+        return Optional.of(backup.repositoryBytes() - bytes.getOrDefault(backup.label(), 0L))
+                .filter(missing -> missing > 0)
+                .map(missing -> missing + " bytes of its files are missing.");
+    }
+
+    /** Invalid pages need no such rule: pgBackRest flags exactly the backups that refer to a file with such pages. */
+    private static Optional<String> findDamagedDependency(Backup backup, Map<String, Backup> earlier) {
+        return backup.dependsOn().stream()
+                .filter(label -> Optional.ofNullable(earlier.get(label))
+                        .filter(base -> !base.hasDefect(BackupDefect.Kind.DAMAGED_FILES))
+                        .isEmpty())
+                .findFirst()
+                .map(label -> "It depends on backup " + label + ", which is missing or damaged.");
+    }
+}

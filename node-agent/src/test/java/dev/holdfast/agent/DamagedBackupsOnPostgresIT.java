@@ -1,0 +1,261 @@
+package dev.holdfast.agent;
+
+import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupIntegrity;
+import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RecoveryPlanner;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.backup.WalRange;
+import dev.holdfast.testing.BackupTools;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Damages databases and repositories, and checks that no good backup is deleted and no bad one is trusted. */
+@Tag("system")
+class DamagedBackupsOnPostgresIT {
+
+    private static final JobAction RETENTION = new JobAction.ApplyRetention(Instant.EPOCH);
+
+    @TempDir
+    Path directory;
+
+    private BackupLocation location;
+
+    @BeforeEach
+    void createRepository() throws IOException {
+        location = BackupNode.location(
+                Map.of("directory", Files.createDirectories(repository()).toString()));
+    }
+
+    private BackupNode start(boolean withPgBackRest) throws Exception {
+        String pgbackrest = withPgBackRest ? BackupTools.pgbackrest().toString() : "";
+        return new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), pgbackrest).create(location);
+    }
+
+    /** pgBackRest 2.55.1 warns of a page only when it copies the file, but flags every backup that has the file. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void corruptPageNeitherDisplacesGoodBackupNorIsRestored(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            node.insert(1, 10_000);
+            node.agent.sql("VACUUM FREEZE ledger");
+            Backup good = node.backUp(location, BackupType.FULL);
+            String file = damagePage(node, "ledger", 3);
+
+            JobStatus full = node.run(UUID.randomUUID(), location, backUp(BackupType.FULL));
+            JobStatus differential = node.run(UUID.randomUUID(), location, backUp(BackupType.DIFFERENTIAL));
+            node.succeed(location, RETENTION);
+
+            assertThat(backups(node)).startsWith(good);
+            assertThat(backups(node))
+                    .extracting(Backup::integrity)
+                    .containsExactly(BackupIntegrity.CLEAN, BackupIntegrity.CORRUPT, BackupIntegrity.CORRUPT);
+            assertThat(List.of(full, differential)).allMatch(status -> status.state() == JobStatus.State.FAILED);
+            assertThat(full.detail()).contains(file);
+            assertThat(node.fail(location, verify(named(backups(node).getLast()))))
+                    .contains("invalid page");
+
+            node.restore(2, location, LATEST);
+            assertThat(node.agent.sql("SELECT count(ledger.ctid) FROM ledger")).isEqualTo("10000");
+            Backup repaired = node.backUp(location, BackupType.FULL);
+            node.succeed(location, RETENTION);
+            assertThat(backups(node)).containsExactly(repaired);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void backupWithMissingFileNeitherDisplacesGoodBackupNorIsRestored(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            Backup good = node.backUp(location, BackupType.FULL);
+            node.insert(1, 10);
+            Backup damaged = node.backUp(location, BackupType.FULL);
+
+            for (String name : withPgBackRest
+                    ? List.of("backup.manifest", "bundle/1")
+                    : List.of("manifest", "data/global/pg_control", "backup.json")) {
+                Path file = directoryOf(damaged).resolve(name);
+                Path hidden = Files.move(file, directory.resolve("hidden"));
+
+                node.succeed(location, RETENTION);
+
+                assertThat(backups(node))
+                        .as(name)
+                        .contains(good)
+                        .filteredOn(Backup::isCorrupt)
+                        .extracting(Backup::label)
+                        .containsExactly(damaged.label());
+                Files.move(hidden, file);
+            }
+            assertThat(backups(node)).containsExactly(good, damaged);
+            Files.delete(directoryOf(damaged).resolve(withPgBackRest ? "bundle/1" : "data/PG_VERSION"));
+
+            assertThat(node.succeed(location, BackupNode.stage(LATEST)).detail())
+                    .contains("Restored backup " + good.label());
+            assertThat(node.backUp(location, BackupType.DIFFERENTIAL))
+                    .returns(BackupType.FULL, Backup::type)
+                    .returns(BackupIntegrity.CLEAN, Backup::integrity);
+        }
+    }
+
+    /** pgBackRest 2.55.1: without its info files, {@code info} lists no backup and exits with 0. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void repositoryWithoutItsIndexIsNotEmpty(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            Backup backup = node.backUp(location, BackupType.FULL);
+            Path kept = directoryOf(backup);
+            for (String name : withPgBackRest
+                    ? List.of("backup/orders/backup.info", "backup/orders/backup.info.copy")
+                    : List.of("basebackup/orders/database.json")) {
+                Files.delete(repository().resolve(name));
+            }
+
+            String error = node.fail(location, backUp(BackupType.FULL));
+
+            assertThat(kept).isNotEmptyDirectory();
+            assertThat(error).contains("is missing, although");
+            assertThat(node.fail(location, RETENTION)).contains("is missing, although");
+            assertThatThrownBy(() -> backups(node)).hasMessageContaining("is missing, although");
+        }
+    }
+
+    @Test
+    void differentialBackupIsCleanOnceTheDamagedTableIsGone() throws Exception {
+        try (BackupNode node = start(true)) {
+            node.insert(1, 10_000);
+            node.agent.sql("VACUUM FREEZE ledger");
+            damagePage(node, "ledger", 3);
+            node.fail(location, backUp(BackupType.FULL));
+            node.agent.sql("TRUNCATE ledger");
+            node.agent.sql("CHECKPOINT");
+
+            assertThat(node.backUp(location, BackupType.DIFFERENTIAL))
+                    .returns(BackupType.DIFFERENTIAL, Backup::type)
+                    .returns(BackupIntegrity.CLEAN, Backup::integrity);
+            assertThat(node.api().catalog(location).findCorruptBackups()).isEmpty();
+            node.succeed(location, verify(LATEST));
+        }
+    }
+
+    /** pgBackRest 2.55.1's own archive retention would delete the history file of the snapshot's timeline. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletesOnlyWhatNoKeptBackupNeeds(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            Backup first = node.backUp(location, BackupType.FULL);
+            JobAction deleteFirst = new JobAction.DeleteBackups(List.of(first.label()));
+            assertThat(node.fail(location, deleteFirst)).contains("No other backup");
+            node.restore(2, location, LATEST);
+            node.succeed(location, new JobAction.TakeBackup(BackupType.FULL, Optional.of("kept")));
+            node.succeed(location, deleteFirst);
+            assertThat(backups(node)).extracting(Backup::timeline).containsExactly(2);
+            node.restore(3, location, LATEST);
+            node.backUp(location, BackupType.FULL);
+
+            node.succeed(location, RETENTION);
+
+            BackupCatalog catalog = node.api().catalog(location);
+            assertThat(catalog.histories()).extracting(Timeline::id).containsExactly(2, 3);
+            assertThat(catalog.wal()).extracting(WalRange::timeline).containsExactly(2, 3);
+            assertThat(catalog.findCorruptBackups()).isEmpty();
+            assertThat(new RecoveryPlanner(catalog).findMissingRetainedWal(location.settings()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void backupOutlastsSessionTimeoutsOfDatabase() throws Exception {
+        try (BackupNode node = start(true)) {
+            for (String timeout : List.of("idle_session_timeout", "statement_timeout", "transaction_timeout")) {
+                node.agent.sql("ALTER DATABASE template1 SET " + timeout + " = '20ms'");
+            }
+            node.agent.sql(
+                    "UPDATE pg_db_role_setting SET setdatabase = (SELECT oid FROM pg_database WHERE datname = 'postgres')");
+
+            assertThat(node.backUp(location, BackupType.FULL).type()).isEqualTo(BackupType.FULL);
+        }
+    }
+
+    @Test
+    void verificationSkipsIndexExpressionThatItCannotEvaluate() throws Exception {
+        try (BackupNode node = start(false)) {
+            node.insert(1, 10);
+            node.agent.sql("CREATE FUNCTION helper(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT $1'");
+            node.agent.sql(
+                    "CREATE FUNCTION key(i int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN public.helper(i); END'");
+            node.agent.sql("CREATE INDEX ledger_key ON ledger (key(id))");
+            node.agent.sql(
+                    "CREATE OR REPLACE FUNCTION key(i int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN helper(i); END'");
+            node.backUp(location, BackupType.FULL);
+
+            JobStatus status = node.succeed(location, verify(LATEST));
+
+            assertThat(status.detail()).contains("ledger_key", "could not be checked", "does not exist");
+        }
+    }
+
+    /** Overwrites four bytes of a page that the server has no reason to write again, and returns the file's path. */
+    private static String damagePage(BackupNode node, String table, int block) throws SQLException, IOException {
+        node.agent.sql("CHECKPOINT");
+        String path = node.agent.sql("SELECT pg_relation_filepath('" + table + "')");
+        try (RandomAccessFile file = new RandomAccessFile(
+                node.agent.directory.resolve("pgdata").resolve(path).toFile(), "rw")) {
+            file.seek(block * 8192L + 5000);
+            file.writeInt(0x5A5A5A5A);
+        }
+        return path;
+    }
+
+    private static JobAction backUp(BackupType type) {
+        return new JobAction.TakeBackup(type, Optional.empty());
+    }
+
+    private static JobAction verify(RecoveryTarget target) {
+        return new JobAction.VerifyBackup(target, List.of(), Map.of(), Optional.empty());
+    }
+
+    private static RecoveryTarget named(Backup backup) {
+        return LATEST.withBackup(Optional.of(backup.label()));
+    }
+
+    private List<Backup> backups(BackupNode node) {
+        return node.api().catalog(location).backups();
+    }
+
+    private Path repository() {
+        return directory.resolve("repository");
+    }
+
+    private Path directoryOf(Backup backup) throws IOException {
+        try (Stream<Path> paths = Files.walk(repository(), 4)) {
+            return paths.filter(path -> path.endsWith(backup.label()))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.holdfast.model.backup;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides whether an operator may delete backups. */
+public final class BackupDeletion {
+
+    private BackupDeletion() {}
+
+    /** Returns the label, followed by those of all backups that depend on it directly or indirectly, oldest first. */
+    public static List<String> withDependents(BackupCatalog catalog, String label) {
+        List<String> labels = new ArrayList<>(List.of(label));
+        for (Backup backup : catalog.backups()) {
+            if (!Collections.disjoint(backup.dependsOn(), labels)) {
+                labels.add(backup.label());
+            }
+        }
+        return labels;
+    }
+
+    /**
+     * Returns why the backups must not be deleted, or empty if they may be. Another backup must remain that restores the
+     * cluster at least as far as any of them does.
+     *
+     * @param history the timeline of the primary
+     * @param labels may include backups that are already deleted
+     */
+    public static Optional<String> findObstacle(BackupCatalog catalog, Timeline history, List<String> labels) {
+        List<Backup> deleted = catalog.backups().stream()
+                .filter(backup -> labels.contains(backup.label()))
+                .toList();
+        List<Backup> remaining = catalog.backups().stream()
+                .filter(backup -> !labels.contains(backup.label()))
+                .toList();
+        for (Backup backup : deleted) {
+            if (backup.snapshot().isPresent()) {
+                return Optional.of("Backup %s is the snapshot %s. Delete the snapshot first."
+                        .formatted(backup.label(), backup.snapshot().get()));
+            }
+        }
+        List<String> dependents = remaining.stream()
+                .filter(backup -> !Collections.disjoint(backup.dependsOn(), labels))
+                .map(Backup::label)
+                .toList();
+        if (!dependents.isEmpty()) {
+            return Optional.of("Other backups depend on it: %s. Delete them first, or set cascade to delete them too."
+                    .formatted(String.join(", ", dependents)));
+        }
+        long reach = lastRestorableSegment(
+                catalog,
+                history,
+                remaining.stream().filter(backup -> backup.defect().isEmpty()));
+        return reach < 0 || reach < lastRestorableSegment(catalog, history, deleted.stream())
+                ? Optional.of(
+                        "No other backup is known to restore the cluster's latest data. Take a full backup first.")
+                : Optional.empty();
+    }
+
+    /** Returns -1 if none of the backups is restorable. */
+    private static long lastRestorableSegment(BackupCatalog catalog, Timeline history, Stream<Backup> backups) {
+        RecoveryPlanner planner = new RecoveryPlanner(catalog);
+        // As a restore would, this follows the repository's history file.
+        Timeline archived = catalog.timeline(history.id());
+        return backups.filter(
+                        backup -> !backup.isCorrupt() && history.descendsFrom(backup) && archived.descendsFrom(backup))
+                .flatMap(backup -> planner.followWal(backup, history).stream())
+                .mapToLong(RecoveryPlan::lastSegment)
+                .max()
+                .orElse(-1);
+    }
+}
