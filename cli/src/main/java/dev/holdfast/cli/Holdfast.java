@@ -3,6 +3,7 @@ package dev.holdfast.cli;
 import dev.holdfast.cli.action.ApproveCommand;
 import dev.holdfast.cli.action.BackupCommand;
 import dev.holdfast.cli.action.CancelCommand;
+import dev.holdfast.cli.action.DiscardCommand;
 import dev.holdfast.cli.action.DrainCommand;
 import dev.holdfast.cli.action.DrillCommand;
 import dev.holdfast.cli.action.EnableCommand;
@@ -14,7 +15,9 @@ import dev.holdfast.cli.action.PauseCommand;
 import dev.holdfast.cli.action.RestartCommand;
 import dev.holdfast.cli.action.RestoreCommand;
 import dev.holdfast.cli.action.ResumeCommand;
+import dev.holdfast.cli.action.SnapshotCommand;
 import dev.holdfast.cli.action.SwitchoverCommand;
+import dev.holdfast.cli.action.VerifyCommand;
 import dev.holdfast.cli.action.WaitCommand;
 import dev.holdfast.cli.alert.AcknowledgeCommand;
 import dev.holdfast.cli.alert.SilenceCommand;
@@ -144,6 +147,8 @@ public final class Holdfast {
                 new EvacuateCommand(session),
                 new FailbackCommand(session),
                 new BackupCommand(session),
+                new SnapshotCommand(session),
+                new VerifyCommand(session),
                 new RestoreCommand(session),
                 new DrillCommand(session),
                 new ExecuteCommand(session),
@@ -152,6 +157,7 @@ public final class Holdfast {
                 new SilenceCommand(session),
                 new WaitCommand(session),
                 new ApproveCommand(session),
+                new DiscardCommand(session),
                 new CancelCommand(session));
     }
 

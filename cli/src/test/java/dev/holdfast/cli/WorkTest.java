@@ -36,6 +36,11 @@ class WorkTest {
             backup db --type incremental               | /clusters/db/backups          | {'type':'INCREMENTAL'}
             restore db                                 | /restores                     | {'cluster':'db','target':{}}
             restore db --lsn 0/1 --confirm db          | /restores                     | {'cluster':'db','confirm':'db','target':{'lsn':'0/1'}}
+            restore db --pause-before-cutover          | /restores                     | {'cluster':'db','pauseBeforeCutover':true,'target':{}}
+            approve r --confirm db                     | /restores/r/approve           | {'confirm':'db'}
+            discard r                                  | /operations/r/cancel          | {}
+            snapshot db s                              | /snapshots                    | {'cluster':'db','name':'s'}
+            verify db --backup B                       | /clusters/db/backups/verifications | {'target':{'backup':'B'}}
             drill p                                    | /drills                       | {'plan':'p','mode':'DRY_RUN'}
             execute p --reason x                       | /dr-plans/p/executions        | {'reason':'x'}
             approve op --step s                        | /operations/op/confirm        | {'step':'s'}
@@ -50,6 +55,9 @@ class WorkTest {
         cli.on("POST " + path, 202, response)
                 .on(dryRun, response)
                 .on("GET /regions/eu/health", "{'evacuation': 'eu-1'}")
+                .on("GET /operations/op", "{'type': 'ROLLING_RESTART'}")
+                .on("GET /operations/r", "{'type': 'RESTORE'}")
+                .on("GET /restores/r", "{'awaitingApproval': true}")
                 .on("GET /alerts/7", "{'id': 7, 'rule': 'R', 'labels': {'node': 'n'}}");
 
         assertThat(cli.run(commandLine).assertExit(ExitCode.OK).out()).doesNotContain("(dry run)");

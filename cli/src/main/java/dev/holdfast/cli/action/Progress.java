@@ -39,7 +39,39 @@ record Progress(State state, List<String> lines, String summary) {
             lines.add(text(job, "phase") + " on " + text(job, "node")
                     + (job.hasNonNull("percent") ? ": " + text(job, "percent") + "%" : ""));
         }
+        if (restore.hasNonNull("preview")) {
+            lines.add(describePreview(restore));
+        }
         return new Progress(operation.state(), lines, operation.summary());
+    }
+
+    /** A restore that pauses has done what was asked for once its copy accepts connections. */
+    static Progress ofPreview(JsonNode restore) {
+        if (!restore.hasNonNull("preview")) {
+            return ofRestore(restore);
+        }
+        JsonNode operation = restore.path("operation");
+        return new Progress(
+                State.SUCCEEDED,
+                ofOperation(operation).lines(),
+                "restore/" + text(operation, "id") + " awaits approval. " + describePreview(restore));
+    }
+
+    /** Discarding has succeeded only if the agent has deleted the copy. */
+    static Progress ofDiscard(JsonNode restore) {
+        Progress progress = ofRestore(restore);
+        boolean deleted = restore.at("/operation/steps")
+                .valueStream()
+                .anyMatch(step -> text(step, "id").equals("discard")
+                        && text(step, "state").equals("SUCCEEDED"));
+        return progress.state() == State.RUNNING
+                ? progress
+                : new Progress(deleted ? State.SUCCEEDED : State.FAILED, progress.lines(), progress.summary());
+    }
+
+    private static String describePreview(JsonNode restore) {
+        return "The copy is served read-only at " + text(restore, "preview/uri") + " until "
+                + text(restore, "approvalDeadline");
     }
 
     /**
@@ -154,12 +186,22 @@ record Progress(State state, List<String> lines, String summary) {
         for (JsonNode step : work.path("steps")) {
             if (step.path("awaitingApproval").asBoolean(false)) {
                 lines.add(withDetail(text(step, "id") + " awaits approval", text(step, "detail"))
-                        + "\n          holdfast approve " + operationId + " --step " + text(step, "id"));
+                        + approvalCommands(operationId, work, step));
             } else if (!text(step, "state").equals("PENDING")) {
                 lines.add(withDetail(text(step, "id") + " " + text(step, "state"), text(step, "detail")));
             }
         }
         return lines;
+    }
+
+    private static String approvalCommands(String operationId, JsonNode work, JsonNode step) {
+        String approve = "\n          holdfast approve " + operationId;
+        if (!text(work, "type").equals("RESTORE")) {
+            return approve + " --step " + text(step, "id");
+        }
+        return approve
+                + (work.at("/parameters/inPlace").asBoolean(false) ? " --confirm " + text(work, "cluster") : "")
+                + "\n          holdfast discard " + operationId;
     }
 
     private static String withDetail(String heading, String detail) {

@@ -4,9 +4,9 @@ import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.resource.ResourceKind;
 import dev.holdfast.cli.session.Session;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -21,35 +21,8 @@ public final class RestoreCommand extends StartCommand {
     @Parameters(paramLabel = "CLUSTER", description = "ID of the cluster that receives the data.")
     private String cluster = "";
 
-    @Option(
-            names = "--time",
-            paramLabel = "TIME",
-            description = "Restore the transactions that committed up to this time.")
-    private @Nullable Instant time;
-
-    @Option(names = "--lsn", paramLabel = "LSN", description = "Restore up to this LSN.")
-    private @Nullable String lsn;
-
-    @Option(
-            names = "--restore-point",
-            paramLabel = "NAME",
-            description = "Restore up to this result of pg_create_restore_point.")
-    private @Nullable String restorePoint;
-
-    @Option(names = "--snapshot", paramLabel = "NAME", description = "Restore this snapshot.")
-    private @Nullable String snapshot;
-
-    @Option(
-            names = "--backup",
-            paramLabel = "LABEL",
-            description = "Backup to start from. Default: the best one for the target.")
-    private @Nullable String backup;
-
-    @Option(
-            names = "--timeline",
-            paramLabel = "N",
-            description = "Timeline to follow. Default: the one that contains the target.")
-    private @Nullable Integer timeline;
+    @Mixin
+    private TargetOptions target = new TargetOptions();
 
     @Option(
             names = "--source",
@@ -69,6 +42,13 @@ public final class RestoreCommand extends StartCommand {
             description = "Repeat the cluster's ID to confirm that its data is replaced.")
     private @Nullable String confirm;
 
+    @Option(
+            names = "--pause-before-cutover",
+            description =
+                    "Serve the recovered copy read-only until `approve` or `discard`. With --wait, exits as soon as"
+                            + " the copy accepts connections.")
+    private boolean pause;
+
     public RestoreCommand(Session session) {
         super(session);
     }
@@ -84,14 +64,9 @@ public final class RestoreCommand extends StartCommand {
                 .put("cluster", cluster)
                 .put("source", source)
                 .put("node", node)
-                .put("confirm", confirm);
-        body.putObject("target")
-                .put("time", time == null ? null : time.toString())
-                .put("lsn", lsn)
-                .put("restorePoint", restorePoint)
-                .put("snapshot", snapshot)
-                .put("backup", backup)
-                .put("timeline", timeline);
+                .put("confirm", confirm)
+                .put("pauseBeforeCutover", pause ? Boolean.TRUE : null);
+        body.set("target", target.toJson());
         return body;
     }
 
@@ -102,7 +77,8 @@ public final class RestoreCommand extends StartCommand {
 
     @Override
     Work work(JsonNode response) {
-        return Work.of(session.api(), ResourceKind.RESTORE, Json.text(response, "operation/id"));
+        Work restore = Work.of(session.api(), ResourceKind.RESTORE, Json.text(response, "operation/id"));
+        return pause ? new Work(restore.command(), restore.poll(), Progress::ofPreview) : restore;
     }
 
     @Override

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A command that starts work with one POST request. It previews the work, starts it, or also waits for it. */
+/** A command that starts work with one request. It previews the work, starts it, or also waits for it. */
 abstract class StartCommand implements Runnable {
 
     @Option(
@@ -43,6 +43,11 @@ abstract class StartCommand implements Runnable {
 
     /** Returns what the command does, such as "a backup of cluster db". */
     abstract String subject();
+
+    /** Sends the request, by default as a POST, and returns the response. */
+    JsonNode send(ObjectNode body, boolean dryRun) {
+        return session.api().post(path(), body, dryRun);
+    }
 
     /** Returns the work that has started. By default, the response is an operation. */
     Work work(JsonNode response) {
@@ -76,7 +81,7 @@ abstract class StartCommand implements Runnable {
         body.valueStream()
                 .filter(JsonNode::isObject)
                 .forEach(nested -> nested.asObject().removeNulls());
-        JsonNode response = session.api().post(path(), body.removeNulls(), dryRun.isEnabled());
+        JsonNode response = send(body.removeNulls(), dryRun.isEnabled());
         Terminal terminal = session.terminal();
         response.path("warnings").forEach(warning -> terminal.note("warning: " + warning.asString()));
         if (dryRun.isEnabled()) {

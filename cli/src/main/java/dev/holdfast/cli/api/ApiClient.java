@@ -103,8 +103,8 @@ public final class ApiClient {
         return write("PUT", path, Optional.of(body), dryRun);
     }
 
-    public void delete(ApiPath path, boolean dryRun) {
-        write("DELETE", path, Optional.empty(), dryRun);
+    public JsonNode delete(ApiPath path, boolean dryRun) {
+        return write("DELETE", path, Optional.empty(), dryRun);
     }
 
     /** Reads server-sent events until the server ends the stream or {@code consumer} returns false. */

@@ -45,6 +45,9 @@ public final class DeleteCommand implements Runnable {
 
     @Override
     public void run() {
+        if (kind == ResourceKind.SNAPSHOT) {
+            throw CommandException.usage("use `holdfast snapshot CLUSTER NAME --delete`");
+        }
         if (!kind.isDeletable()) {
             throw CommandException.usage(kind.plural() + " cannot be deleted");
         }

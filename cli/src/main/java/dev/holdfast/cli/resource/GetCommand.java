@@ -2,6 +2,7 @@ package dev.holdfast.cli.resource;
 
 import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.output.Column;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.output.OutputOptions;
 import dev.holdfast.cli.output.Table;
@@ -38,7 +39,7 @@ public final class GetCommand implements Runnable {
     @Option(
             names = "--cluster",
             paramLabel = "ID",
-            description = "List only those of this cluster. Required for backups.")
+            description = "List only those of this cluster. Required for backups and snapshots.")
     private @Nullable String cluster;
 
     @Option(names = "--region", paramLabel = "ID", description = "List only those of this region.")
@@ -77,6 +78,13 @@ public final class GetCommand implements Runnable {
         if (export && (kind.type() != ResourceKind.Type.DECLARED || !output.isTable())) {
             throw CommandException.usage("--export requires a kind that has manifests, and excludes --output");
         }
+        if (id == null && cluster == null && (kind == ResourceKind.BACKUP || kind == ResourceKind.SNAPSHOT)) {
+            throw CommandException.usage("--cluster is required for " + kind.plural());
+        }
+        if (kind == ResourceKind.BACKUP && cluster != null) {
+            printBackups(cluster);
+            return;
+        }
         if (id == null) {
             printList(list());
             return;
@@ -88,6 +96,9 @@ public final class GetCommand implements Runnable {
             // A single restore nests the operation, which is what the list of restores consists of.
             JsonNode row = kind == ResourceKind.RESTORE ? resource.path("operation") : resource;
             output.print(session.terminal(), resource, () -> table(List.of(row)));
+            if (output.isTable() && resource.hasNonNull("preview")) {
+                session.terminal().print("\nThe copy is served read-only at " + Json.text(resource, "preview/uri"));
+            }
         }
     }
 
@@ -99,18 +110,24 @@ public final class GetCommand implements Runnable {
         }
     }
 
-    private List<JsonNode> list() {
-        int maximum = Objects.requireNonNullElse(
+    private int maximum() {
+        return Objects.requireNonNullElse(
                 limit, kind.type() == ResourceKind.Type.HISTORY ? DEFAULT_HISTORY_LIMIT : Integer.MAX_VALUE - 1);
+    }
+
+    private List<JsonNode> list() {
         ApiPath path = ApiPath.of(kind.plural())
                 .with("cluster", cluster)
                 .with("region", region)
                 .with("state", state == null ? null : state.toUpperCase(Locale.ROOT));
-        List<JsonNode> items = switch (kind) {
-            case BACKUP -> listBackups();
-            case OBSERVER -> session.api().get(path).valueStream().toList();
-            default -> session.api().list(path, maximum + 1);
-        };
+        return truncate(
+                kind == ResourceKind.OBSERVER
+                        ? session.api().get(path).valueStream().toList()
+                        : session.api().list(path, maximum() + 1));
+    }
+
+    private List<JsonNode> truncate(List<JsonNode> items) {
+        int maximum = maximum();
         if (items.size() <= maximum) {
             return items;
         }
@@ -118,13 +135,30 @@ public final class GetCommand implements Runnable {
         return items.subList(0, maximum);
     }
 
-    private List<JsonNode> listBackups() {
-        if (cluster == null) {
-            throw CommandException.usage("--cluster is required for backups");
-        }
-        JsonNode status = session.api().get(ResourceKind.CLUSTER.path(cluster, "backups"));
+    /** Also shows the recovery windows, and the problems, which may be the reason why the list is empty. */
+    private void printBackups(String clusterId) {
+        ObjectNode status = session.api()
+                .get(ResourceKind.CLUSTER.path(clusterId, "backups"))
+                .asObject();
         status.path("problems").forEach(problem -> session.terminal().note("warning: " + problem.asString()));
-        return status.path("backups").valueStream().toList();
+        List<JsonNode> backups = truncate(status.path("backups").valueStream().toList());
+        if (backups.isEmpty() && output.isTable()) {
+            if (status.path("problems").isEmpty()) {
+                session.terminal().note("No backups found.");
+            }
+            return;
+        }
+        status.remove("backups");
+        status.putArray("items").addAll(backups);
+        output.print(
+                session.terminal(), status, () -> table(backups) + "\n\n" + describeWindows(status.path("windows")));
+    }
+
+    private static String describeWindows(JsonNode windows) {
+        return windows.isEmpty()
+                ? "There is no recovery window."
+                : "Recovery windows:\n"
+                        + Table.of(Column.parse("timeline from until untilLsn missingSegment"), windows);
     }
 
     private void printList(List<JsonNode> items) {

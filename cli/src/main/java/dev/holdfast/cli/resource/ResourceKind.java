@@ -50,6 +50,11 @@ public enum ResourceKind {
             Type.STATE,
             "cluster",
             "label type completedAt timeline stopLsn BYTES=repositoryBytes snapshot verifiedAt"),
+    SNAPSHOT(
+            "snapshots",
+            Type.STATE,
+            "cluster",
+            "NAME=snapshot label completedAt timeline BYTES=repositoryBytes verifiedAt"),
     OPERATION(
             "operations",
             Type.HISTORY,
@@ -148,7 +153,7 @@ public enum ResourceKind {
      * @throws CommandException if the API only lists this kind
      */
     public ApiPath path(String id, String... subresource) {
-        if (this == BACKUP || this == OBSERVER) {
+        if (this == BACKUP || this == SNAPSHOT || this == OBSERVER) {
             throw CommandException.usage(plural + " can only be listed; use `holdfast get " + plural + "`");
         }
         List<String> segments = new ArrayList<>(List.of(plural));
