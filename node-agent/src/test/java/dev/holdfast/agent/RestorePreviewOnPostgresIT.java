@@ -208,6 +208,24 @@ class RestorePreviewOnPostgresIT {
     }
 
     @Test
+    void removesIncompleteAndScratchCopiesAtStartupWithoutFollowingLinks() throws Exception {
+        try (BackupNode node = newNode("db-1")) {
+            Path outside = Files.writeString(
+                    Files.createDirectory(directory.resolve("wal")).resolve("segment"), "");
+            Path scratch = node.agent.directory.resolve("pgdata.scratch");
+            for (Path copy : List.of(staged(node), scratch)) {
+                Files.createSymbolicLink(
+                        Files.createDirectories(copy.resolve("data")).resolve("pg_wal"), outside.getParent());
+            }
+
+            node.agent.start();
+
+            await().until(() -> Files.notExists(staged(node)) && Files.notExists(scratch));
+            assertThat(outside).exists();
+        }
+    }
+
+    @Test
     void keepsCopyWhoseMarkerCannotBeRead() throws Exception {
         try (BackupNode node = newNode("db-1")) {
             Preview preview = stage(node);
@@ -219,6 +237,7 @@ class RestorePreviewOnPostgresIT {
             node.agent.start();
 
             JobStatus discarded = preview.discard();
+            assertThat(node.fail(location(), BackupNode.stage(LATEST))).contains("Cannot read " + marker);
 
             assertThat(staged(node).resolve("data/PG_VERSION")).exists();
             assertThat(discarded.state()).isEqualTo(JobStatus.State.FAILED);

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** The steps of a restore. Until {@code install} starts, a failure or cancellation leaves the old data in service. */
 final class RestoreRules implements OperationRules<StepCall> {
 
-    private static final String DISCARD = "discard";
+    static final String DISCARD = "discard";
     private static final String RESUME = "resume-failover";
 
     private static final Duration LONG_TIMEOUT = Duration.ofDays(2);
@@ -178,7 +178,7 @@ final class RestoreRules implements OperationRules<StepCall> {
         String leftover = graph.step(DISCARD)
                 .filter(step -> step.state() != StepState.SUCCEEDED)
                 .map(step -> " The recovered copy may remain in DATA.restore on " + parameters.node()
-                        + " until the next restore on that node. " + step.detail())
+                        + " until its agent is able to delete it. " + step.detail())
                 .orElse("");
         return describeOldData() + leftover;
     }

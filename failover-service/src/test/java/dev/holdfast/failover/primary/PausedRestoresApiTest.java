@@ -13,6 +13,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -22,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.test.web.servlet.ResultActions;
 
 /** Tests restores that pause before their cutover. The primary is a, and b has the copy. */
@@ -29,6 +32,10 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
 
     private static final String PATH = "/api/v1/restores";
     private static final String CONFIRMED = "{\"confirm\": \"DB\"}";
+
+    @Autowired
+    @Qualifier("leftoverCopyReconciler")
+    Controller<String> leftoverCopies;
 
     /** DB stands for the cluster's ID. */
     private ResultActions send(String scope, String path, String body) throws Exception {
@@ -179,14 +186,25 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
     }
 
     @Test
-    void reportsCopyThatCouldNotBeDiscarded() throws Exception {
+    void reportsCopyThatCouldNotBeDiscardedAndDeletesItLater() throws Exception {
         OperationId id = startAndPause();
+        deleteLeftoverCopies();
+        assertThat(agent("b").backups.staged).hasSize(1);
         agent("b").unreachable = true;
 
         cancel(id);
         fastForwardUntil(() -> operation(id).state().isFinal());
 
         assertThat(operation(id).outcome().orElseThrow()).contains("The recovered copy may remain", "unreachable");
+        deleteLeftoverCopies();
+        agent("b").reconnect();
+        deleteLeftoverCopies();
+        assertThat(agent("b").backups.staged).isEmpty();
+    }
+
+    private void deleteLeftoverCopies() {
+        leftoverCopies.stop();
+        leftoverCopies.runOnce();
     }
 
     @Test

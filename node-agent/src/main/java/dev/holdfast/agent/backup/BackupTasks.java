@@ -111,7 +111,7 @@ final class BackupTasks implements JobRunner {
                 succeeded(id, stage(id, location, repositories.open(location), restore, progress));
             case JobAction.VerifyBackup verify -> verify(id, location, repositories.open(location), verify, progress);
             case JobAction.OpenPreview(var restore, var parameters) ->
-                succeeded(id, preview.serve(restore, copyParameters(parameters), parameters, progress));
+                succeeded(id, preview.serve(restore, () -> copyParameters(parameters), parameters, progress));
             case JobAction.ClosePreview(var restore, var parameters) ->
                 succeeded(id, preview.close(restore, copyParameters(parameters)));
         };

@@ -39,6 +39,7 @@ final class RestorePreview {
     private static final Logger log = LoggerFactory.getLogger(RestorePreview.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
     private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+    private static final int START_ATTEMPTS = 5;
 
     /** A standby has no source of WAL unless one is configured, and would log each search for one. */
     private static final Map<String, String> STANDBY = Map.of(
@@ -47,6 +48,12 @@ final class RestorePreview {
             "recovery_target_timeline", "current",
             "wal_retrieve_retry_interval", "1h",
             "cluster_name", "restore-preview");
+
+    /** Supplies the server parameters that the data needs, which may have to be read from the node's own server. */
+    @FunctionalInterface
+    interface BaseParameters {
+        Map<String, String> get() throws PostgresException;
+    }
 
     private record Listener(UUID restore, int port) {}
 
@@ -80,11 +87,10 @@ final class RestorePreview {
     /**
      * Runs the server, and starts it again after a crash, until another method or an interrupt stops it.
      *
-     * @param base the server parameters that the data needs
      * @param declared the cluster's declared server parameters
      * @throws PostgresException if the data is not staged, the server does not start, or the disk is almost full
      */
-    String serve(UUID restore, Map<String, String> base, Map<String, String> declared, Progress progress)
+    String serve(UUID restore, BaseParameters base, Map<String, String> declared, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -92,7 +98,7 @@ final class RestorePreview {
             FileStore disk = Files.getFileStore(staged.directory());
             while (!lock.hasQueuedThreads() && Files.notExists(closedMarker())) {
                 progress.report("Starting the read-only server");
-                int port = start(base, declared, disk);
+                int port = startWithRetries(base, declared, disk);
                 listener = Optional.of(new Listener(restore, port));
                 progress.report("Serving the copy read-only on port " + port);
                 while (!lock.hasQueuedThreads() && !server.awaitExit(CHECK_INTERVAL)) {
@@ -170,6 +176,22 @@ final class RestorePreview {
             throw new PostgresException("Cannot delete " + staged.directory() + ": " + e, e);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** The settings come from the node's own server, which may be restarting or being replaced at the same time. */
+    private int startWithRetries(BaseParameters base, Map<String, String> declared, FileStore disk)
+            throws IOException, PostgresException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return start(base.get(), declared, disk);
+            } catch (IOException | PostgresException e) {
+                if (attempt == START_ATTEMPTS || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                log.warn("Cannot start the read-only server (attempt {}): {}", attempt, JobRunner.describe(e));
+                local.poller().sleep(RESTART_DELAY);
+            }
         }
     }
 
