@@ -64,11 +64,58 @@ function restore({ cluster, backups, windows }) {
         affectsDryRun: true,
         when: ({ point }) => point === "time",
       },
-      { name: "confirm", label: `Type ${cluster} to confirm`, pattern: cluster, required: true, dryRunValue: cluster },
+      {
+        name: "cutover",
+        label: "Replace the data",
+        options: [
+          ["now", "As soon as the copy is recovered"],
+          ["pause", "After I have inspected and approved the copy"],
+        ],
+        help: "Until you approve or discard it, the copy is served read-only and the cluster is not changed.",
+        affectsDryRun: true,
+      },
+      { ...confirmation(cluster), when: ({ cutover }) => cutover !== "pause" },
     ],
-    body: ({ point, time, confirm }) => ({ cluster, confirm, target: recoveryTarget(point, time) }),
+    body: ({ point, time, confirm, cutover }) => ({
+      cluster,
+      confirm,
+      target: recoveryTarget(point, time),
+      pauseBeforeCutover: cutover === "pause" || undefined,
+    }),
     preview: describePlan,
     next: ({ operation }) => href("operations", operation.id),
+  };
+}
+
+/** @param operation a restore that awaits approval */
+export function pausedRestoreActions({ id, cluster, parameters: { inPlace, node } }) {
+  const approve = {
+    label: "Approve",
+    subject: `restore of ${cluster}`,
+    path: `/restores/${id}/approve`,
+    destructive: inPlace,
+    description: inPlace
+      ? `This discards every change after the target, in all databases of ${cluster}. All servers are stopped, the copy
+        on ${node} becomes the primary, and the other nodes are cloned from it.`
+      : `The copy on ${node} becomes the primary of ${cluster}, and the other nodes are cloned from it.`,
+    fields: inPlace ? [confirmation(cluster)] : [],
+  };
+  const discard = {
+    label: "Discard",
+    subject: `restore of ${cluster}`,
+    path: `/operations/${id}/cancel`,
+    description: `The read-only server on ${node} is stopped, and the copy is deleted. The cluster is not changed.`,
+  };
+  return [approve, discard];
+}
+
+function confirmation(cluster) {
+  return {
+    name: "confirm",
+    label: `Type ${cluster} to confirm`,
+    pattern: cluster,
+    required: true,
+    dryRunValue: cluster,
   };
 }
 

@@ -1,6 +1,7 @@
 import { backupActions } from "../actions/backups.js";
 import { actionButtons } from "../actions/dialog.js";
 import { jobProgress, operationTable } from "../components/operations.js";
+import { pausedRestore } from "../components/paused-restore.js";
 import { recoveryWindows } from "../components/recovery-window.js";
 import {
   ago,
@@ -52,9 +53,11 @@ export function backupsPage({ id, status, parameters }) {
 
 function details(status, parameters) {
   const { cluster, problems, running, backups } = status;
-  const restores = loaded(query(`/restores?cluster=${cluster}&limit=5`), ({ items }) => operationTable(items));
+  const recent = query(`/restores?cluster=${cluster}&limit=5`);
+  const restores = loaded(recent, ({ items }) => operationTable(items));
   return html`
     ${problems.map((problem) => notice("danger", problem))}
+    ${recent.data?.items.map(pausedRestore)}
     ${
       running &&
       card(

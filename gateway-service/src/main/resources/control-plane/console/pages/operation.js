@@ -1,6 +1,7 @@
 import { actionButtons } from "../actions/dialog.js";
 import { operationActions } from "../actions/operations.js";
 import { jobProgress, operationTitle, stepTable } from "../components/operations.js";
+import { isPausedRestore, pausedRestore } from "../components/paused-restore.js";
 import { card, facts, heading, link, loaded, progressBar, stateBadge, toneOf } from "../components/widgets.js";
 import { formatSeconds, formatTime, secondsBetween } from "../format.js";
 import { html } from "../libraries.js";
@@ -14,7 +15,7 @@ export function operationPage({ id }) {
   const title = operation
     ? heading(operationTitle(operation), {
         state: stateBadge(operation.state),
-        actions: actionButtons(operationActions(operation)),
+        actions: actionButtons(isPausedRestore(operation) ? [] : operationActions(operation)),
       })
     : heading("Operation");
   return html`${title}${loaded(result, details)}`;
@@ -34,7 +35,7 @@ function details(operation) {
     ${jobProgress(runningJob(operation))}
     <p class="mt-2 mb-0" role="status">${outcome}</p>
   `;
-  return html`${card("Progress", progress)}${card("Steps", stepTable(steps))}`;
+  return html`${pausedRestore(operation)}${card("Progress", progress)}${card("Steps", stepTable(steps))}`;
 }
 
 /** The progress within a step of a restore or a backup is reported by the agent, and is not part of the operation. */

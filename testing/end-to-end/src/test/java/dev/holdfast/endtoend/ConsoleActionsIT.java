@@ -123,6 +123,47 @@ class ConsoleActionsIT {
 
     @Test
     @Tag("system")
+    void pausesRestoreAndOffersItsCopyForApprovalOrDiscarding() {
+        String waiting = """
+                {"id": "op-1", "type": "RESTORE", "subject": "cluster/orders", "cluster": "orders",
+                 "state": "WAITING_FOR_OPERATOR", "progressPercent": 30, "cancellable": true, "startedBy": "ann",
+                 "startedAt": "2026-01-01T10:00:00Z", "parameters": {"inPlace": true, "node": "pg-2"},
+                 "steps": [{"id": "await-approval", "kind": "await-approval", "state": "RUNNING", "awaitingApproval": true}]}""";
+        control.accept("/restores", """
+                {"operation": {"id": "op-1"},
+                 "plan": {"timeline": 1, "walBytes": 1024, "backup": {"label": "B1", "databaseBytes": 1024}}}""");
+        control.respond("/operations/op-1", 200, waiting);
+        control.respond("/restores/op-1", 200, """
+                {"awaitingApproval": true, "approvalDeadline": "2026-01-02T10:00:00Z",
+                 "preview": {"node": "pg-2", "host": "h2", "port": 5433, "uri": "postgresql://h2:5433/postgres"}}""");
+        control.accept("/restores/op-1/approve", "{}");
+        control.accept("/operations/op-1/cancel", "{}");
+        tab.open("backups");
+        tab.button("Restore, orders").click();
+        page.getByLabel("Restore to").selectOption("end");
+        page.getByLabel("Replace the data").selectOption("pause");
+        assertThat(page.getByLabel("Type orders to confirm")).isHidden();
+        tab.button("Restore").click();
+
+        assertThat(tab.card("Restore awaiting approval")).containsText("postgresql://h2:5433/postgres");
+        assertThat(tab.button("Confirm, await-approval")).isHidden();
+        tab.perform("Approve", "restore of orders", Map.of("Type orders to confirm", "orders"));
+        control.respond("/restores", 200, "{\"items\": [" + waiting + "]}");
+        tab.open("backups");
+        assertThat(tab.card("Recent restores")).containsText("Restore of orders");
+        tab.perform("Discard", "restore of orders", Map.of());
+
+        assertThat(writes("/restores"))
+                .extracting(RecordedRequest::body)
+                .containsExactly("{\"cluster\":\"orders\",\"pauseBeforeCutover\":true}");
+        assertThat(writes("/restores/op-1/approve"))
+                .extracting(RecordedRequest::body)
+                .containsExactly("{\"confirm\":\"orders\"}");
+        assertThat(writes("/operations/op-1/cancel")).hasSize(1);
+    }
+
+    @Test
+    @Tag("system")
     void evacuatesRegionAfterImpactPreviewAndOffersFailback() {
         control.accept("/regions/eu/evacuations", """
                 {"impact": {"nodes": 3, "requestsPerSecond": 24.2, "share": 40, "utilization": 61, "withoutRedundancy": ["shop"]}}""");
