@@ -58,7 +58,7 @@ RUN holdfast-java --train
 COPY deploy/generate-secrets deploy/images/holdfast-postgres deploy/images/holdfast-declare /usr/local/bin/
 LABEL org.opencontainers.image.title="Holdfast node-agent"
 USER 10001:10001
-EXPOSE 5432 9401
+EXPOSE 5432 5433 9401
 STOPSIGNAL SIGTERM
 ENTRYPOINT ["holdfast-postgres"]
 CMD ["agent"]

@@ -23,6 +23,8 @@ holdfast:
       id: health-1
   agent:
     cluster: db
+    backup:
+      preview-port: 5433
     postgres:
       password: ${postgres-password}
       hba:

@@ -12,6 +12,9 @@ holdfast:
     # Change on each host.
     node: db-1
     state-directory: ${STATE_DIRECTORY}
+    backup:
+      # A restore that pauses before its cutover serves its copy here.
+      preview-port: 5433
     postgres:
       # From postgresql.env.
       bin-dir: ${PGBIN}

@@ -46,7 +46,7 @@ spec:
   {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" (without $services "gateway") "ports" (list "postgres")) }}
 {{- end }}
 {{- range $component := $agents }}
-  {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres")) }}
+  {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres" "preview")) }}
 {{- end }}
 
 {{- include "holdfast.networkPolicy" (dict "root" . "component" "gateway" "from" (append $services "test") "ports" (list "http")) }}

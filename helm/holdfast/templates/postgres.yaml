@@ -9,6 +9,8 @@ holdfast:
     shutdown-switchover:
       url: {{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
       timeout: {{ .values.switchoverTimeoutSeconds }}s
+    backup:
+      preview-port: 5433
     {{- end }}
     postgres:
       {{- /* Pods on different Kubernetes nodes are in different subnets, so the default, samenet, does not match. */}}
@@ -27,6 +29,7 @@ container:
   name: postgres
   ports:
     - {name: postgres, containerPort: 5432}
+    - {name: preview, containerPort: 5433}
     - {name: http, containerPort: 9401}
   {{- /* Ready means a writable primary or a streaming standby. That paces rolling updates and evictions. */}}
   {{- include "holdfast.probes" (list .root "/readiness") | nindent 2 }}
@@ -101,6 +104,7 @@ spec:
     statefulset.kubernetes.io/pod-name: {{ $name }}-{{ . }}
   ports:
     - {name: postgres, port: 5432}
+    - {name: preview, port: 5433}
     - {name: http, port: 9401}
 {{- end }}
 {{- include "holdfast.disruptionBudget" $cluster }}
