@@ -59,7 +59,8 @@ class PausedRestoreIT {
         JsonNode restore = pause();
         String id = restore.at("/operation/id").asString();
         killAndAwaitRestart(restore.at("/preview/node").asString());
-        killAndAwaitRestart("failover-service");
+        // The default quickstart runs the control services in one process.
+        killAndAwaitRestart("services");
         database.awaitHealthy(TIMEOUT);
         String primary = database.primaryNode();
         quickstart.databaseNode(primary).killPostmaster();
