@@ -93,9 +93,14 @@ postgresDefaults:
   # An existing ReadWriteMany claim that user 10001 can write to. Every pod mounts it at
   # postgresql.backup.repository.directory.
   backupClaim: ""
-  # The secrets of postgresql.backup.repository, from existing Secrets: any of encryptionKey, accessKeyId and
-  # secretAccessKey, each as {name, key}.
+  # The secrets of postgresql.backup.repository, from existing Secrets: any of encryptionKey, accessKeyId,
+  # secretAccessKey, accountKey, sasToken and serviceAccountKey, each as {name, key}.
   backupSecrets: {}
+  # The same for postgresql.backup.secondRepository.
+  secondBackupClaim: ""
+  secondBackupSecrets: {}
+  # An existing ServiceAccount for the pods, through which an S3 web identity or a GKE workload identity is granted.
+  serviceAccountName: ""
   # The passwords of postgresql.poolers, from existing Secrets: {name, key} for each user name.
   poolerSecrets: {}
   # The cluster's health check. Empty for the default check.

@@ -210,3 +210,8 @@ spec:
       {{- include "holdfast.selector" . | nindent 6 }}
 {{- end }}
 {{- end }}
+
+{{- /* Takes a key of backupSecrets, and returns the field of the repository that has it; empty for encryptionKey. */}}
+{{- define "holdfast.backupSecretStore" }}
+  {{- get (dict "accessKeyId" "s3" "secretAccessKey" "s3" "accountKey" "azure" "sasToken" "azure" "serviceAccountKey" "gcs") . }}
+{{- end }}

@@ -31,12 +31,16 @@ volumes:
 {{- $secrets := list }}
 {{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
   {{- /* The ConfigMap gets placeholders, which the Job replaces with its environment variables. */}}
-  {{- range $field, $reference := $values.backupSecrets }}
-    {{- $variable := printf "DECLARED_SECRET_%d" (len $secrets) }}
-    {{- $secrets = append $secrets (dict "name" $variable "valueFrom" (dict "secretKeyRef" $reference)) }}
-    {{- $repository := dig "backup" "repository" dict $values.postgresql }}
-    {{- $owner := eq $field "encryptionKey" | ternary $repository ($repository.s3 | default dict) }}
-    {{- $_ := set $owner $field (printf "${%s}" $variable) }}
+  {{- range $name, $references := dict "repository" $values.backupSecrets "secondRepository" $values.secondBackupSecrets }}
+    {{- range $field, $reference := $references }}
+      {{- $variable := printf "DECLARED_SECRET_%d" (len $secrets) }}
+      {{- $secrets = append $secrets (dict "name" $variable "valueFrom" (dict "secretKeyRef" $reference)) }}
+      {{- $owner := dig "backup" $name dict $values.postgresql }}
+      {{- with include "holdfast.backupSecretStore" $field }}
+        {{- $owner = get $owner . | default dict }}
+      {{- end }}
+      {{- $_ := set $owner $field (printf "${%s}" $variable) }}
+    {{- end }}
   {{- end }}
   {{- range $pooler := $values.postgresql.poolers }}
     {{- with get ($values.poolerSecrets | default dict) $pooler.user }}

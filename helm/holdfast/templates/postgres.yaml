@@ -25,6 +25,9 @@ holdfast:
 {{- define "holdfast.postgres.pod" -}}
 spec:
   terminationGracePeriodSeconds: {{ add (.values.switchoverTimeoutSeconds | default 0) 45 }}
+  {{- with .values.serviceAccountName }}
+  serviceAccountName: {{ quote . }}
+  {{- end }}
 container:
   name: postgres
   ports:
@@ -44,12 +47,18 @@ container:
     {{- if .values.backupClaim }}
     - {name: backups, mountPath: {{ dig "backup" "repository" "directory" "" .values.postgresql | quote }}}
     {{- end }}
+    {{- if .values.secondBackupClaim }}
+    - {name: second-backups, mountPath: {{ dig "backup" "secondRepository" "directory" "" .values.postgresql | quote }}}
+    {{- end }}
 volumes:
   {{- /* Parallel queries need more than the 64 MiB that a container gets by default. */}}
   - {name: shared-memory, emptyDir: {medium: Memory}}
   {{- include "holdfast.tokenVolume" . | nindent 2 }}
   {{- with .values.backupClaim }}
   - {name: backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
+  {{- end }}
+  {{- with .values.secondBackupClaim }}
+  - {name: second-backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
   {{- end }}
 {{- end }}
 

@@ -33,10 +33,13 @@
 
 {{- /* Takes a list: a key in the values, the cluster at that key, and the remedy for a secret in the values. */}}
 {{- define "holdfast.validateNoBackupSecrets" }}
-  {{- $repository := dig "postgresql" "backup" "repository" dict (index . 1) }}
-  {{- range $field, $value := dict "encryptionKey" $repository.encryptionKey "s3.secretAccessKey" (dig "s3" "secretAccessKey" "" $repository) }}
-    {{- if $value }}
-      {{- fail (printf "%s.postgresql.backup.repository.%s would be stored in a ConfigMap; %s" (first $) $field (last $)) }}
+  {{- range $name := list "repository" "secondRepository" }}
+    {{- $repository := dig "postgresql" "backup" $name dict (index $ 1) }}
+    {{- range $field := list "encryptionKey" "secretAccessKey" "accountKey" "sasToken" "serviceAccountKey" }}
+      {{- $store := include "holdfast.backupSecretStore" $field }}
+      {{- if or (get $repository $field) (dig $store $field "" $repository) }}
+        {{- fail (printf "%s.postgresql.backup.%s would be stored in a ConfigMap; %s" (first $) (list $name $store $field | compact | join ".") (last $)) }}
+      {{- end }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -54,20 +57,29 @@
 {{- define "holdfast.validateBackup" }}
   {{- $key := first . }}
   {{- $cluster := last . }}
-  {{- $secrets := $cluster.backupSecrets }}
-  {{- $repository := dig "backup" "repository" dict $cluster.postgresql }}
-  {{- include "holdfast.validateNoBackupSecrets" (list $key $cluster (printf "use %s.backupSecrets" $key)) }}
-  {{- if and (or $cluster.postgresql.backup $secrets) (eq (empty $repository.directory) (empty $repository.s3)) }}
-    {{- fail (printf "%s.postgresql.backup.repository must set exactly one of directory and s3" $key) }}
-  {{- end }}
-  {{- if ne (empty $repository.directory) (empty $cluster.backupClaim) }}
-    {{- fail (printf "%s.backupClaim and postgresql.backup.repository.directory must be set together, because all pods must share the directory" $key) }}
-  {{- end }}
-  {{- if and (or $secrets.accessKeyId $secrets.secretAccessKey) (not $repository.s3) }}
-    {{- fail (printf "%s.backupSecrets has S3 credentials, but postgresql.backup.repository.s3 is not set" $key) }}
-  {{- end }}
-  {{- if ne (empty (or $secrets.accessKeyId (dig "s3" "accessKeyId" "" $repository))) (empty $secrets.secretAccessKey) }}
-    {{- fail (printf "%s.backupSecrets must set both accessKeyId and secretAccessKey, or neither to use the instance's role" $key) }}
+  {{- include "holdfast.validateNoBackupSecrets" (list $key $cluster (printf "use %s.backupSecrets or secondBackupSecrets" $key)) }}
+  {{- range $name, $prefix := dict "repository" "backup" "secondRepository" "secondBackup" }}
+    {{- $secrets := get $cluster (print $prefix "Secrets") | default dict }}
+    {{- $repository := dig "backup" $name dict $cluster.postgresql }}
+    {{- $isNeeded := or $secrets $repository (and (eq $name "repository") $cluster.postgresql.backup) }}
+    {{- if and $isNeeded (ne (len (pick $repository "directory" "s3" "azure" "gcs" | values | compact)) 1) }}
+      {{- fail (printf "%s.postgresql.backup.%s must set exactly one of directory, s3, azure and gcs" $key $name) }}
+    {{- end }}
+    {{- if ne (empty $repository.directory) (empty (get $cluster (print $prefix "Claim"))) }}
+      {{- fail (printf "%s.%sClaim and postgresql.backup.%s.directory must be set together, because all pods must share the directory" $key $prefix $name) }}
+    {{- end }}
+    {{- range $field, $_ := $secrets }}
+      {{- $store := include "holdfast.backupSecretStore" $field }}
+      {{- if and $store (not (get $repository $store)) }}
+        {{- fail (printf "%s.%sSecrets has %s, but postgresql.backup.%s.%s is not set" $key $prefix $field $name $store) }}
+      {{- end }}
+    {{- end }}
+    {{- if ne (empty (or $secrets.accessKeyId (dig "s3" "accessKeyId" "" $repository))) (empty $secrets.secretAccessKey) }}
+      {{- fail (printf "%s.%sSecrets must set both accessKeyId and secretAccessKey, or neither to use a role" $key $prefix) }}
+    {{- end }}
+    {{- if and $repository.azure (eq (empty $secrets.accountKey) (empty $secrets.sasToken)) }}
+      {{- fail (printf "%s.%sSecrets must set exactly one of accountKey and sasToken" $key $prefix) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 

@@ -69,12 +69,33 @@ class HelmValuesIT {
             postgresClusters.db.backupClaim=backups                      | postgresClusters.db.backupClaim
             postgresClusters.db.postgresql.backup.repository.encryptionKey=0123456789abcdef | postgresClusters.db.backupSecrets
             postgresClusters.db.backupSecrets.encryptionKey.name=backup  | postgresClusters.db.backupSecrets.encryptionKey
+            postgresClusters.db.postgresql.backup.secondRepository.azure.sasToken=sig=a | postgresClusters.db.postgresql.backup.secondRepository.azure
+            postgresClusters.db.secondBackupClaim=backups                | postgresClusters.db.secondBackupClaim
             """)
     void rejectsAnInvalidValueAndNamesItsKey(String value, String key) throws Exception {
         Shell.Result result = SHELL.attempt(TEMPLATE + "--set " + value);
 
         assertThat(result.status()).isNotZero();
         assertThat(result.errors().replace('/', '.')).contains(key);
+    }
+
+    @Test
+    void takesSecretsOfBothRepositoriesFromSecrets() throws Exception {
+        String db = " --set postgresClusters.db.";
+        Shell.Result result = SHELL.attempt(TEMPLATE
+                + db + "postgresql.backup.repository.gcs.bucket=backups"
+                + db + "backupSecrets.serviceAccountKey.name=gcs"
+                + db + "backupSecrets.serviceAccountKey.key=json"
+                + db + "postgresql.backup.secondRepository.azure.account=example"
+                + db + "postgresql.backup.secondRepository.azure.container=backups"
+                + db + "secondBackupSecrets.sasToken.name=azure"
+                + db + "secondBackupSecrets.sasToken.key=token"
+                + db + "serviceAccountName=backups");
+
+        assertThat(result.status()).as(result.errors()).isZero();
+        assertThat(result.output())
+                .contains("serviceAccountKey: ${DECLARED_SECRET_0}", "sasToken: ${DECLARED_SECRET_1}")
+                .contains("serviceAccountName: backups");
     }
 
     @Test

@@ -12,8 +12,8 @@ import java.util.Map;
 public final class S3Server implements AutoCloseable {
 
     private static final String BUCKET = "backups";
-    private static final String ACCESS_KEY = "test-access-key";
-    private static final String SECRET_KEY = "test-secret-key";
+    static final String ACCESS_KEY = "test-access-key";
+    static final String SECRET_KEY = "test-secret-key";
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final Process process;
@@ -29,11 +29,7 @@ public final class S3Server implements AutoCloseable {
     /** Starts the server with its files in the directory, and waits until the bucket exists. */
     public static S3Server start(Path directory) throws IOException, InterruptedException {
         String weed = BackupTools.seaweedFs().toString();
-        Files.createDirectories(directory);
-        run(
-                directory,
-                "openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost"
-                        + " -addext subjectAltName=DNS:localhost,IP:127.0.0.1 -keyout key.pem -out certificate.pem");
+        String certificate = createCertificate(directory, "localhost");
         Files.writeString(directory.resolve("s3.json"), """
                 {"identities": [{"name": "test", "actions": ["Admin", "Read", "List", "Write"],
                   "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}""".formatted(ACCESS_KEY, SECRET_KEY));
@@ -51,7 +47,7 @@ public final class S3Server implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("weed.log").toFile())
                 .start();
-        S3Server server = new S3Server(process, port, Files.readString(directory.resolve("certificate.pem")));
+        S3Server server = new S3Server(process, port, certificate);
         try {
             run(
                     directory,
@@ -83,7 +79,17 @@ public final class S3Server implements AutoCloseable {
         process.destroyForcibly().onExit().join();
     }
 
-    private static void run(Path directory, String command) throws IOException, InterruptedException {
+    /** Writes {@code key.pem} and {@code certificate.pem} for the host and 127.0.0.1, and returns the certificate. */
+    static String createCertificate(Path directory, String host) throws IOException, InterruptedException {
+        Files.createDirectories(directory);
+        run(
+                directory,
+                "openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=" + host + " -addext subjectAltName=DNS:"
+                        + host + ",IP:127.0.0.1 -keyout key.pem -out certificate.pem");
+        return Files.readString(directory.resolve("certificate.pem"));
+    }
+
+    static void run(Path directory, String command) throws IOException, InterruptedException {
         Path output = directory.resolve("command.log");
         Process process = new ProcessBuilder(command.split(" ", -1))
                 .directory(directory.toFile())
