@@ -1274,6 +1274,16 @@ paths:
         schema:
           type: "boolean"
           default: false
+      - name: "repository"
+        in: "query"
+        description: "Repository of the cluster."
+        required: false
+        schema:
+          type: "string"
+          default: "FIRST"
+          enum:
+          - "FIRST"
+          - "SECOND"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -5990,7 +6000,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured, cluster-not-ready, no-primary or operation-in-progress"
+          description: "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured, listing-in-progress (only in a dry run), cluster-not-ready, no-primary or operation-in-progress"
           content:
             application/problem+json: {}
         "412":
@@ -6840,6 +6850,16 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Filters by cluster ID."
         example: "db"
+      - name: "repository"
+        in: "query"
+        description: "Repository of the cluster."
+        required: false
+        schema:
+          type: "string"
+          default: "FIRST"
+          enum:
+          - "FIRST"
+          - "SECOND"
       responses:
         "200":
           description: "OK"
@@ -7008,6 +7028,16 @@ paths:
           type: "string"
         description: "Snapshot name."
         example: "before-upgrade"
+      - name: "repository"
+        in: "query"
+        description: "Repository of the cluster."
+        required: false
+        schema:
+          type: "string"
+          default: "FIRST"
+          enum:
+          - "FIRST"
+          - "SECOND"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -8060,6 +8090,12 @@ components:
           - "DIFFERENTIAL"
           - "INCREMENTAL"
           description: "Backup type. With the built-in engine, every backup is full. Defaults to `FULL`."
+        repository:
+          type: "string"
+          enum:
+          - "FIRST"
+          - "SECOND"
+          description: "Repository that receives the backup. Defaults to `FIRST`."
     BackupRetention:
       type: "object"
       properties:
@@ -8219,7 +8255,7 @@ components:
           description: "Cluster ID."
         repository:
           type: "string"
-          description: "Path or URL of the repository."
+          description: "Path or URL of the first repository, which the fields up to `lastVerification` describe."
         archiving:
           type: "boolean"
           description: "Whether the primary archives WAL, its last attempt succeeded, and no file has waited for a minute."
@@ -8227,6 +8263,10 @@ components:
           type: "integer"
           format: "int32"
           description: "Completed WAL files that the primary has not archived yet. Absent if that is unknown."
+        listedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start of the listing that `backups` and `windows` show, which can be minutes ago for a large archive. Absent if the repository cannot be read or is still being listed; they are then unknown, although empty."
         backups:
           type: "array"
           items:
@@ -8244,6 +8284,9 @@ components:
         lastVerification:
           $ref: "#/components/schemas/VerificationReport"
           description: "Report of the last restore verification, if any."
+        secondRepository:
+          $ref: "#/components/schemas/BackupStatusRepositoryStatus"
+          description: "State of the second repository, if one is declared."
         running:
           $ref: "#/components/schemas/BackupStatusRunningBackup"
           description: "Backup, verification or deletion in progress, if any."
@@ -8251,7 +8294,46 @@ components:
           type: "array"
           items:
             type: "string"
-          description: "Conditions that need attention. Empty if there are none."
+          description: "Conditions that need attention in either repository. Empty if there are none."
+    BackupStatusRepositoryStatus:
+      type: "object"
+      properties:
+        repository:
+          type: "string"
+          description: "Path or URL of the repository."
+        archiving:
+          type: "boolean"
+          description: "Whether the primary archives WAL to it, its last attempt succeeded, and no file has waited for a minute."
+        pendingSegments:
+          type: "integer"
+          format: "int32"
+          description: "Completed WAL files that it has not received yet. Absent if that is unknown."
+        listedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start of the listing that `backups` and `windows` show. Absent if they are unknown."
+        backups:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Backup"
+          description: "Backups in the repository, oldest first."
+        windows:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RecoveryWindow"
+          description: "Periods to which the cluster can be restored from it."
+        archivedUntil:
+          type: "string"
+          format: "date-time"
+          description: "Time up to which a restore from it can recover every commit. Absent if no backup can be restored."
+        lastVerification:
+          $ref: "#/components/schemas/VerificationReport"
+          description: "Report of the last restore verification in it, if any."
+        problems:
+          type: "array"
+          items:
+            type: "string"
+          description: "Conditions that need attention in it. Empty if there are none."
     BackupStatusRunningBackup:
       type: "object"
       properties:
@@ -13715,6 +13797,12 @@ components:
           type: "integer"
           format: "int32"
           description: "Timeline to follow. Defaults to the one that the cluster was on at `time`, or else that of its primary. Required if that is ambiguous."
+        repository:
+          type: "string"
+          enum:
+          - "FIRST"
+          - "SECOND"
+          description: "Repository to read. A restore defaults to the readable one whose WAL extends furthest, and a verification to `FIRST`."
     RecoveryWindow:
       type: "object"
       properties:
@@ -14393,7 +14481,7 @@ components:
           description: "Operation that carries out the restore."
         plan:
           $ref: "#/components/schemas/RestoreViewRestorePlan"
-          description: "Backup and WAL that it needs. Only in the response that starts it, including a dry run."
+          description: "Backup and WAL that it needs. Only in the response that starts it, including a dry run. Absent if the repository has not been listed in time; the restore then makes its own plan."
         progress:
           $ref: "#/components/schemas/JobProgress"
           description: "Progress of the running job. Absent if its agent reports none."
@@ -15333,7 +15421,13 @@ components:
         name:
           type: "string"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Snapshot name, unique in the cluster."
+          description: "Snapshot name, unique in its repository."
+        repository:
+          type: "string"
+          enum:
+          - "FIRST"
+          - "SECOND"
+          description: "Repository that receives the snapshot. Defaults to `FIRST`."
       required:
       - "cluster"
       - "name"

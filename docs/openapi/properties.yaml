@@ -136,6 +136,7 @@ BackupRepository:
 
 BackupRequest:
   type: Backup type. With the built-in engine, every backup is full. Defaults to `FULL`.
+  repository: Repository that receives the backup. Defaults to `FIRST`.
 
 BackupRetention:
   window: >-
@@ -164,9 +165,12 @@ BackupSettings:
 
 BackupStatus:
   cluster: Cluster ID.
-  repository: Path or URL of the repository.
+  repository: Path or URL of the first repository, which the fields up to `lastVerification` describe.
   archiving: Whether the primary archives WAL, its last attempt succeeded, and no file has waited for a minute.
   pendingSegments: Completed WAL files that the primary has not archived yet. Absent if that is unknown.
+  listedAt: >-
+    Start of the listing that `backups` and `windows` show, which can be minutes ago for a large archive. Absent if the
+    repository cannot be read or is still being listed; they are then unknown, although empty.
   backups: Backups in the repository, oldest first.
   windows: Periods to which the cluster can be restored.
   archivedUntil: >-
@@ -174,7 +178,19 @@ BackupStatus:
     outside the archive. Absent if no backup can be restored, or if the timeline is ambiguous.
   lastVerification: Report of the last restore verification, if any.
   running: Backup, verification or deletion in progress, if any.
-  problems: Conditions that need attention. Empty if there are none.
+  secondRepository: State of the second repository, if one is declared.
+  problems: Conditions that need attention in either repository. Empty if there are none.
+
+BackupStatusRepositoryStatus:
+  repository: Path or URL of the repository.
+  archiving: Whether the primary archives WAL to it, its last attempt succeeded, and no file has waited for a minute.
+  pendingSegments: Completed WAL files that it has not received yet. Absent if that is unknown.
+  listedAt: Start of the listing that `backups` and `windows` show. Absent if they are unknown.
+  backups: Backups in the repository, oldest first.
+  windows: Periods to which the cluster can be restored from it.
+  archivedUntil: Time up to which a restore from it can recover every commit. Absent if no backup can be restored.
+  lastVerification: Report of the last restore verification in it, if any.
+  problems: Conditions that need attention in it. Empty if there are none.
 
 BackupStatusRunningBackup:
   operation: Operation ID, with which it can be canceled.
@@ -1259,6 +1275,9 @@ RecoveryTarget:
   timeline: >-
     Timeline to follow. Defaults to the one that the cluster was on at `time`, or else that of its primary. Required if
     that is ambiguous.
+  repository: >-
+    Repository to read. A restore defaults to the readable one whose WAL extends furthest, and a verification to
+    `FIRST`.
 
 RecoveryWindow:
   timeline: Timeline ID.
@@ -1414,7 +1433,9 @@ RestoreRequest:
 
 RestoreView:
   operation: Operation that carries out the restore.
-  plan: Backup and WAL that it needs. Only in the response that starts it, including a dry run.
+  plan: >-
+    Backup and WAL that it needs. Only in the response that starts it, including a dry run. Absent if the repository has
+    not been listed in time; the restore then makes its own plan.
   progress: Progress of the running job. Absent if its agent reports none.
   awaitingApproval: Whether the restore has paused before its cutover.
   approvalDeadline: Time at which the restore fails and its copy is deleted. Absent unless it awaits approval.
@@ -1607,7 +1628,8 @@ SnapshotImportView:
 
 SnapshotRequest:
   cluster: Cluster ID.
-  name: Snapshot name, unique in the cluster.
+  name: Snapshot name, unique in its repository.
+  repository: Repository that receives the snapshot. Defaults to `FIRST`.
 
 SpareSettings:
   required: Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares.

@@ -4,7 +4,15 @@ import { STARTS_OPERATION } from "./operations.js";
 
 /** @param status the cluster's BackupStatus */
 export function backupActions(status) {
-  const { cluster, backups } = status;
+  const { cluster, secondRepository, listedAt } = status;
+  const backups = [...status.backups, ...(secondRepository?.backups ?? [])];
+  const repositories = [
+    ["FIRST", "First"],
+    ["SECOND", "Second"],
+  ];
+  const repositoryField = secondRepository
+    ? [{ name: "repository", label: "Repository", options: repositories, affectsDryRun: true }]
+    : [];
   const types = [
     ["FULL", "Full"],
     ["DIFFERENTIAL", "Differential"],
@@ -23,6 +31,7 @@ export function backupActions(status) {
         help: "With the built-in engine, every backup is full.",
         affectsDryRun: true,
       },
+      ...repositoryField,
     ],
     description: "The primary is backed up while it keeps serving. Retention then removes expired backups.",
   };
@@ -31,11 +40,13 @@ export function backupActions(status) {
     label: "Verify",
     subject: cluster,
     path: `/clusters/${cluster}/backups/verifications`,
-    body: () => ({}),
+    fields: repositoryField,
+    body: ({ repository }) => (repository ? { target: { repository } } : {}),
     description:
       "The latest state is restored into an isolated scratch instance and checked. The cluster is not changed.",
   };
-  return backups.length > 0 ? [backUp, verify, restore(status)] : [backUp];
+  const windows = [...status.windows, ...(secondRepository?.windows ?? [])];
+  return backups.length > 0 || !listedAt ? [backUp, verify, restore({ cluster, backups, windows })] : [backUp];
 }
 
 function restore({ cluster, backups, windows }) {
@@ -119,10 +130,10 @@ function confirmation(cluster) {
   };
 }
 
-function describePlan({ plan: { backup, walBytes, timeline } }, { target }) {
+function describePlan({ plan: { repository, backup, walBytes, timeline } }, { target }) {
   const until = target?.time ? `, until ${formatTime(target.time)}` : "";
   return `Recovery would start from the backup ${backup.label} (${formatBytes(backup.databaseBytes)}), and replay up to
-    ${formatBytes(walBytes)} of WAL on timeline ${timeline}${until}.`;
+    ${formatBytes(walBytes)} of WAL on timeline ${timeline}${until}. It would read from ${repository}.`;
 }
 
 function recoveryTarget(point, time) {

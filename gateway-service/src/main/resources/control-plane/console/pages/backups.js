@@ -52,7 +52,7 @@ export function backupsPage({ id, status, parameters }) {
 }
 
 function details(status, parameters) {
-  const { cluster, problems, running, backups } = status;
+  const { cluster, problems, running, secondRepository: second } = status;
   const recent = query(`/restores?cluster=${cluster}&limit=5`);
   const restores = loaded(recent, ({ items }) => operationTable(items));
   return html`
@@ -65,19 +65,33 @@ function details(status, parameters) {
         html`${link("operations", running.operation, label(running.type))}${jobProgress(running.progress)}`,
       )
     }
-    ${card("Recoverable window", recoveryWindows(status))}
+    ${card("Recoverable window", ifListed(status, recoveryWindows))}
     ${card("Repository", repository(status))}
-    ${card("Backups", paginated(backups.toReversed(), parameters, backupTable))}
+    ${card("Backups", ifListed(status, ({ backups }) => paginated(backups.toReversed(), parameters, backupTable)))}
+    ${second && secondRepository(second)}
     ${card("Recent restores", restores)}
   `;
 }
 
-function repository({ repository: location, archiving, pendingSegments, lastVerification }) {
+function ifListed(status, render) {
+  return status.listedAt ? render(status) : empty("Unknown, because the repository has not been listed.");
+}
+
+function secondRepository(status) {
+  return html`
+    ${card("Second repository", repository(status))}
+    ${card("Recoverable window of the second repository", ifListed(status, recoveryWindows))}
+    ${card("Backups in the second repository", ifListed(status, ({ backups }) => backupTable(backups.toReversed())))}
+  `;
+}
+
+function repository({ repository: location, archiving, pendingSegments, lastVerification, listedAt }) {
   const pending =
     pendingSegments === undefined ? "The primary is unreachable" : `${plural(pendingSegments, "segment")} pending`;
   return facts({
     "WAL archiving": html`${archiving ? badge("Working", "success") : badge("Not working", "danger")}${note(pending)}`,
     "Last verification": lastVerification ? verification(lastVerification) : badge("Never", "warning"),
+    Listed: listedAt ? ago(listedAt) : badge("Unknown", "warning"),
     Location: html`<span class="text-break">${location}</span>`,
   });
 }

@@ -122,11 +122,32 @@ class RepositoriesOnPostgresIT {
 
             mount("second");
             node.succeed(second, new JobAction.ArchiveWal());
-            node.restore(2, second, LATEST);
+            node.restore(2, second, LATEST.withRepository(second.selected()));
             assertThat(node.ledger()).isEqualTo("3/3");
             node.succeed(second, new JobAction.ArchiveWal());
             assertThat(files(node.agent.directory.resolve("pgdata.backup")))
                     .noneMatch(file -> file.contains(".ahead/"));
+        }
+    }
+
+    @Test
+    void restoresFromSecondRepositoryIfFirstIsLostOrBehind() throws Exception {
+        BackupLocation both = twoRepositories(false);
+        try (BackupNode node = node("db-1").create(both)) {
+            both.all().forEach(location -> node.succeed(location, FULL));
+            unmount("first");
+            writeSegments(node, 1, 2);
+            node.succeed(both, new JobAction.ArchiveWal());
+        }
+        try (BackupNode replacement = node("db-2")) {
+            replacement.agent.start();
+            assertThat(replacement.succeed(both, BackupNode.stage(LATEST)).detail())
+                    .contains(directory.resolve("second").toString(), "The other repository could not be read");
+
+            mount("first");
+            replacement.restore(1, both, LATEST);
+
+            assertThat(replacement.ledger()).isEqualTo("2/2");
         }
     }
 

@@ -10,6 +10,7 @@ import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
@@ -30,6 +31,7 @@ import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.OperationSubject;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,6 +64,9 @@ public final class BackupOperations {
     static final String VERIFY = "verify";
     static final String RELEASE_SNAPSHOT = "release-snapshot";
 
+    /** The parameter that names the repository of an operation, as in a {@link RecoveryTarget}. Absent for the first. */
+    private static final String REPOSITORY = "repository";
+
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
 
     private BackupOperations() {}
@@ -75,6 +80,41 @@ public final class BackupOperations {
         return location(cluster)
                 .orElseThrow(() -> new ProblemException(
                         NOT_CONFIGURED, "Cluster " + cluster.id() + " has no backups; declare postgresql.backup."));
+    }
+
+    /** Returns the location with this selection, or throws {@code backups-not-configured}. */
+    public static BackupLocation select(BackupLocation location, Optional<RepositoryName> repository) {
+        return location.select(repository)
+                .orElseThrow(() -> new ProblemException(
+                        NOT_CONFIGURED,
+                        "Cluster " + location.cluster() + " has only one repository; declare"
+                                + " postgresql.backup.secondRepository."));
+    }
+
+    /** Makes a backup or deletion work on this repository. Throws {@code backups-not-configured} if it is not declared. */
+    public static OperationDefinition inRepository(
+            StateView view, RepositoryName repository, OperationDefinition definition) {
+        ClusterId cluster = definition.subject().cluster().orElseThrow();
+        select(requireLocation(view.cluster(cluster).orElseThrow()), Optional.of(repository));
+        Map<String, Object> parameters = new HashMap<>(definition.parameters());
+        if (repository != RepositoryName.FIRST) {
+            parameters.put(REPOSITORY, repository.name());
+        }
+        return new OperationDefinition(
+                definition.type(), definition.subject(), definition.locks(), parameters, definition.steps());
+    }
+
+    /** Returns the repository of a backup, verification or deletion. */
+    static RepositoryName repositoryOf(Operation operation) {
+        return RepositoryName.valueOf(
+                String.valueOf(operation.parameters().getOrDefault(REPOSITORY, RepositoryName.FIRST)));
+    }
+
+    /** Returns the job of a backup or deletion. */
+    static JobAction actionOf(StepGraph graph) {
+        Map<String, Object> parameters = new HashMap<>(graph.operation().parameters());
+        parameters.remove(REPOSITORY);
+        return MAPPER.convertValue(parameters, JobAction.class);
     }
 
     public static Optional<BackupLocation> location(Cluster cluster) {
@@ -147,7 +187,7 @@ public final class BackupOperations {
     /** Defines a restore into a scratch instance with checks, on a standby if one is healthy. */
     public static OperationDefinition verify(StateView view, ClusterId cluster, RecoveryTarget target) {
         ClusterSnapshot snapshot = FailoverCommands.requirePostgresCluster(view, cluster);
-        requireLocation(snapshot.cluster());
+        select(requireLocation(snapshot.cluster()), target.repository());
         requireConsistent(target);
         Node node = standbysFirst(snapshot).stream()
                 .findFirst()

@@ -2,8 +2,11 @@ package dev.holdfast.failover.backup;
 
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.client.CallFailures;
+import dev.holdfast.failover.backup.BackupStatus.RepositoryStatus;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.BackupCatalog;
@@ -11,6 +14,7 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RecoveryPlanner;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
@@ -20,6 +24,7 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +33,9 @@ import org.springframework.web.client.RestClientException;
 
 /** Collects the state of a cluster's backups from its agents. Methods block, so call them outside of transactions. */
 public final class BackupQueries {
+
+    private static final ProblemType LISTING_IN_PROGRESS =
+            ProblemType.of(409, "listing-in-progress", "The backup repository is being listed");
 
     static final String NO_BACKUP = "The repository has no backup yet.";
     static final String VERIFICATION_FAILED = "The last verification failed. ";
@@ -42,27 +50,31 @@ public final class BackupQueries {
 
     /** The inputs from the store. Neither a running nor a canceled operation hides the failure of an earlier one. */
     record StoredBackups(
+            RepositoryName repository,
             ClusterSnapshot cluster,
             BackupState state,
             Optional<Operation> active,
             Optional<Operation> lastBackup,
             Optional<Operation> lastVerification) {
 
-        private static final int RECENT_OPERATIONS = 20;
+        private static final int RECENT_OPERATIONS = 50;
 
-        static StoredBackups read(StateView view, ClusterId id) {
+        static StoredBackups read(StateView view, ClusterId id, RepositoryName repository) {
             return new StoredBackups(
+                    repository,
                     FailoverCommands.requirePostgresCluster(view, id),
                     BackupState.of(view, id),
                     Operations.lockHolder(view, BackupOperations.locks(id)),
-                    lastEnded(view, id, BackupOperations.BACKUP),
-                    lastEnded(view, id, BackupOperations.VERIFICATION));
+                    lastEnded(view, id, repository, BackupOperations.BACKUP),
+                    lastEnded(view, id, repository, BackupOperations.VERIFICATION));
         }
 
-        private static Optional<Operation> lastEnded(StateView view, ClusterId id, String type) {
+        private static Optional<Operation> lastEnded(
+                StateView view, ClusterId id, RepositoryName repository, String type) {
             List<Operation> ended =
                     view.operationsOfType(type, Optional.of(id), Optional.empty(), RECENT_OPERATIONS).stream()
-                            .filter(operation -> operation.state().isFinal())
+                            .filter(operation -> operation.state().isFinal()
+                                    && BackupOperations.repositoryOf(operation) == repository)
                             .toList();
             return ended.stream()
                     .filter(operation -> operation.state() != OperationState.CANCELLED)
@@ -73,7 +85,7 @@ public final class BackupQueries {
 
         /** A verification that timed out or lost its agent has no report, and leaves an older one in place. */
         Optional<String> verificationFailure() {
-            return state.lastVerification()
+            return state.lastVerificationOf(repository)
                     .filter(report -> !report.problems().isEmpty())
                     .map(report -> String.join(" ", report.problems()))
                     .or(() -> lastVerification
@@ -89,16 +101,49 @@ public final class BackupQueries {
      * @throws ProblemException if the cluster does not exist or has no backups declared
      */
     public BackupStatus status(ClusterId id) {
-        StoredBackups stored = store.read(view -> StoredBackups.read(view, id));
-        BackupLocation location =
-                BackupOperations.requireLocation(stored.cluster().cluster());
+        List<StoredBackups> stored = store.read(view ->
+                BackupOperations.requireLocation(FailoverCommands.requirePostgresCluster(view, id)
+                                .cluster())
+                        .all()
+                        .stream()
+                        .map(location -> StoredBackups.read(view, id, location.name()))
+                        .toList());
+        RepositoryStatus first = statusOf(stored.getFirst());
+        Optional<RepositoryStatus> second = stored.stream().skip(1).findFirst().map(this::statusOf);
+        List<String> problems = new ArrayList<>(first.problems());
+        second.ifPresent(status -> status.problems().forEach(problem -> problems.add("Second repository: " + problem)));
+        List<Node> nodes = BackupOperations.standbysFirst(stored.getFirst().cluster());
+        return new BackupStatus(
+                id,
+                first.repository(),
+                first.archiving(),
+                first.pendingSegments(),
+                first.listedAt(),
+                first.backups(),
+                first.windows(),
+                first.archivedUntil(),
+                first.lastVerification(),
+                second,
+                stored.getFirst()
+                        .active()
+                        .map(operation -> new BackupStatus.RunningBackup(
+                                operation.id(), operation.type(), jobs.progress(operation, nodes))),
+                problems);
+    }
+
+    private RepositoryStatus statusOf(StoredBackups stored) {
+        BackupLocation location = locationOf(stored.cluster(), stored.repository());
         List<String> problems = new ArrayList<>();
         Optional<ArchiveStatus> primary = configureArchiving(stored.cluster(), location, problems);
         Optional<ClusterHistory> history = BackupOperations.history(stored.cluster())
                 .map(known -> known.identifiedBy(primary.flatMap(ArchiveStatus::systemIdentifier)));
         BackupCatalog catalog = BackupCatalog.EMPTY;
+        Optional<Instant> listedAt = Optional.empty();
         try {
-            catalog = jobs.catalog(BackupOperations.standbysFirst(stored.cluster()), location);
+            RepositoryListing listing = jobs.listing(BackupOperations.standbysFirst(stored.cluster()), location);
+            catalog = listing.catalog()
+                    .orElseThrow(() -> listingInProgress(listing, "Its backups and recovery windows are unknown."));
+            listedAt = Optional.of(listing.startedAt());
             problems.addAll(findCatalogProblems(catalog, history, location.settings()));
             if (catalog.backups().isEmpty()
                     && stored.lastBackup().map(Operation::state).equals(Optional.of(OperationState.SUCCEEDED))) {
@@ -114,35 +159,44 @@ public final class BackupQueries {
         stored.verificationFailure().ifPresent(failure -> problems.add(VERIFICATION_FAILED + failure));
         RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
         boolean isWalReadable = catalog.walErrors().isEmpty();
-        return new BackupStatus(
-                id,
-                location.settings().repository().location(),
+        return new RepositoryStatus(
+                location.repository().location(),
                 primary.filter(ArchiveStatus::works).isPresent(),
                 primary.filter(status -> status.enabled() || status.error().isEmpty())
                         .map(ArchiveStatus::pendingSegments),
+                listedAt,
                 catalog.backups(),
                 planner.windows(),
                 planner.furthestPlan()
                         .filter(_ -> planner.currentTimeline().isPresent())
                         .map(plan -> archivedUntil(plan, isWalReadable, stored.cluster())),
-                stored.state().lastVerification(),
-                stored.active()
-                        .map(operation -> new BackupStatus.RunningBackup(
-                                operation.id(),
-                                operation.type(),
-                                jobs.progress(operation, BackupOperations.standbysFirst(stored.cluster())))),
+                stored.state().lastVerificationOf(stored.repository()),
                 problems);
     }
 
+    private static BackupLocation locationOf(ClusterSnapshot cluster, RepositoryName repository) {
+        return BackupOperations.select(BackupOperations.requireLocation(cluster.cluster()), Optional.of(repository));
+    }
+
     /**
-     * Lists the cluster's repository.
+     * Returns what is known about a repository of the cluster.
      *
-     * @throws ProblemException if the cluster has no backups declared, or the repository cannot be read
+     * @throws ProblemException if the repository is not declared or cannot be read
      */
-    public BackupCatalog catalog(ClusterId id) {
+    public RepositoryListing listing(ClusterId id, RepositoryName repository) {
         ClusterSnapshot cluster = store.read(view -> FailoverCommands.requirePostgresCluster(view, id));
-        return jobs.catalog(
-                BackupOperations.standbysFirst(cluster), BackupOperations.requireLocation(cluster.cluster()));
+        return jobs.listing(BackupOperations.standbysFirst(cluster), locationOf(cluster, repository));
+    }
+
+    /** Returns the problem for a question that only a current listing can answer. The detail is whole sentences. */
+    public static ProblemException listingInProgress(RepositoryListing listing, String detail) {
+        Instant startedAt = listing.startedAt().truncatedTo(ChronoUnit.SECONDS);
+        return new ProblemException(
+                LISTING_IN_PROGRESS,
+                (listing.catalog().isPresent()
+                                ? "The repository is being listed again; the last listing is from "
+                                : "The repository is large or slow, and its listing has been running since ")
+                        + startedAt + ". " + detail);
     }
 
     /** Returns why the backups must not be deleted, or empty if they may be. */

@@ -4,6 +4,7 @@ import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.state.ClusterState;
@@ -124,20 +125,29 @@ final class BackupReconciler implements Reconciler<ClusterId> {
                 Optional::isPresent,
                 event,
                 (change, type) -> record(change, type.orElseThrow(), status));
-        if (status.archiving() && status.problems().contains(BackupQueries.NO_BACKUP)) {
-            Function<StateView, Boolean> due = view -> isFirstBackupDue(view, id);
-            context.commit(
-                    store.read(due),
-                    Boolean::booleanValue,
-                    due,
-                    (change, _) -> Operations.start(
-                            change,
-                            new OperationId(ids.get()),
-                            BackupOperations.backUp(change, id, BackupType.FULL, Optional.empty()),
-                            Optional.empty(),
-                            ACTOR));
-        }
+        status.repositories().forEach((name, repository) -> {
+            if (repository.archiving() && repository.problems().contains(BackupQueries.NO_BACKUP)) {
+                startFirstBackup(id, name, context);
+            }
+        });
         return isNewProblem ? SHORT_INTERVAL : INTERVAL;
+    }
+
+    private void startFirstBackup(ClusterId id, RepositoryName repository, ReconcileContext context) {
+        Function<StateView, Boolean> due = view -> isFirstBackupDue(view, id, repository);
+        context.commit(
+                store.read(due),
+                Boolean::booleanValue,
+                due,
+                (change, _) -> Operations.start(
+                        change,
+                        new OperationId(ids.get()),
+                        BackupOperations.inRepository(
+                                change,
+                                repository,
+                                BackupOperations.backUp(change, id, BackupType.FULL, Optional.empty())),
+                        Optional.empty(),
+                        ACTOR));
     }
 
     @Override
@@ -170,12 +180,15 @@ final class BackupReconciler implements Reconciler<ClusterId> {
         change.put(BackupState.TYPE, BackupState.of(change, status.cluster()).withDegraded(degraded));
     }
 
-    private static boolean isFirstBackupDue(StateView view, ClusterId id) {
+    private static boolean isFirstBackupDue(StateView view, ClusterId id, RepositoryName repository) {
         if (view.primary(id).isEmpty()
-                || view.cluster(id).flatMap(BackupOperations::location).isEmpty()) {
+                || view.cluster(id)
+                        .flatMap(BackupOperations::location)
+                        .flatMap(location -> location.select(Optional.of(repository)))
+                        .isEmpty()) {
             return false;
         }
-        BackupQueries.StoredBackups stored = BackupQueries.StoredBackups.read(view, id);
+        BackupQueries.StoredBackups stored = BackupQueries.StoredBackups.read(view, id, repository);
         return stored.active().isEmpty()
                 && stored.lastBackup()
                         .flatMap(operation -> operation.endedAt())

@@ -8,6 +8,7 @@ import dev.holdfast.failover.job.PolledStep;
 import dev.holdfast.failover.job.StepCall;
 import dev.holdfast.failover.job.StepCalls;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
@@ -47,6 +48,7 @@ final class BackupRules implements OperationRules<StepCall> {
     private final StepGraph graph;
     private final StepCalls calls;
     private final ClusterId id;
+    private final RepositoryName repository;
     private final Optional<ClusterSnapshot> cluster;
     private final boolean isBeingRestored;
     private final Instant now;
@@ -57,6 +59,7 @@ final class BackupRules implements OperationRules<StepCall> {
         this.graph = graph;
         this.calls = calls;
         this.id = graph.operation().subject().cluster().orElseThrow();
+        this.repository = BackupOperations.repositoryOf(graph.operation());
         this.cluster = view.clusterSnapshot(id);
         this.now = view.now();
         this.isBeingRestored = BackupOperations.isBeingRestored(view, id);
@@ -65,16 +68,15 @@ final class BackupRules implements OperationRules<StepCall> {
     @Override
     public StepHandler<StepCall> handler(OperationStep step) {
         return switch (step.kind()) {
-            case BackupOperations.TAKE_BACKUP ->
-                onPrimary(step, "Taking a backup.", BackupOperations.parameters(graph, JobAction.class));
+            case BackupOperations.TAKE_BACKUP -> onPrimary(step, "Taking a backup.", BackupOperations.actionOf(graph));
             case BackupOperations.RELEASE_SNAPSHOT ->
-                onPrimary(step, "Removing the snapshot's name.", BackupOperations.parameters(graph, JobAction.class));
+                onPrimary(step, "Removing the snapshot's name.", BackupOperations.actionOf(graph));
             case BackupOperations.APPLY_RETENTION ->
                 onPrimary(step, "Deleting expired backups and WAL.", new JobAction.ApplyRetention(now))
                         .withSkipReason(Optional.of("A restore is reading the repository.")
                                 .filter(_ -> isBeingRestored));
             case BackupOperations.DELETE_BACKUPS ->
-                onPrimary(step, "Deleting backups.", BackupOperations.parameters(graph, JobAction.class));
+                onPrimary(step, "Deleting backups.", BackupOperations.actionOf(graph));
             case BackupOperations.VERIFY ->
                 job(
                         step,
@@ -113,8 +115,9 @@ final class BackupRules implements OperationRules<StepCall> {
 
     private PolledStep job(
             OperationStep step, String detail, BiFunction<ClusterSnapshot, BackupLocation, Optional<StepResult>> call) {
-        Optional<BackupLocation> location =
-                cluster.map(ClusterSnapshot::cluster).flatMap(BackupOperations::location);
+        Optional<BackupLocation> location = cluster.map(ClusterSnapshot::cluster)
+                .flatMap(BackupOperations::location)
+                .flatMap(declared -> declared.select(Optional.of(repository)));
         return PolledStep.of(
                         graph,
                         step,
@@ -123,7 +126,7 @@ final class BackupRules implements OperationRules<StepCall> {
                         JOB_TIMEOUT,
                         () -> location.isPresent()
                                 ? call.apply(cluster.orElseThrow(), location.get())
-                                : PolledStep.failed("The cluster or its postgresql.backup was removed."))
+                                : PolledStep.failed("The cluster or its repository was removed."))
                 .withCompensation(Optional.of(BackupOperations.step(CANCEL, Optional.empty()))
                         .filter(_ -> step.state() != StepState.SUCCEEDED));
     }
@@ -170,7 +173,7 @@ final class BackupRules implements OperationRules<StepCall> {
                                 .filter(operation -> !operation.state().isFinal())
                                 .isPresent();
         if (!isCurrent
-                || state.lastVerification()
+                || state.lastVerificationOf(repository)
                         .map(last -> last.withArchivedUntil(report.archivedUntil()))
                         .equals(Optional.of(report))) {
             return state;
@@ -180,7 +183,7 @@ final class BackupRules implements OperationRules<StepCall> {
         change.record(JournalEntry.of(type, BackupReconciler.ACTOR, detail)
                 .about(id)
                 .with(BackupOperations.toParameters(report)));
-        return change.put(BackupState.TYPE, state.withLastVerification(Optional.of(report)));
+        return change.put(BackupState.TYPE, state.withVerification(repository, report));
     }
 
     private UUID jobId(OperationStep step) {

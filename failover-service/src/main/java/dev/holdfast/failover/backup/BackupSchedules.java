@@ -1,9 +1,10 @@
 package dev.holdfast.failover.backup;
 
+import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupSchedule;
-import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
@@ -45,40 +46,42 @@ final class BackupSchedules implements Supplier<Map<String, OperationScheduler.S
     private static Map<String, OperationScheduler.Schedule> derive(ClusterState state) {
         Map<String, OperationScheduler.Schedule> schedules = new HashMap<>();
         for (ClusterSnapshot snapshot : state.clusters().values()) {
-            ClusterId id = snapshot.cluster().id();
-            snapshot.cluster().settings().backup().map(BackupSettings::schedule).ifPresent(declared -> {
-                for (BackupType type : BackupType.values()) {
-                    declared.expressionFor(type)
-                            .ifPresent(cron -> schedules.put(
-                                    "backups/" + id + "/" + type.name().toLowerCase(Locale.ROOT),
-                                    schedule(
-                                            id,
-                                            declared,
-                                            cron,
-                                            view -> BackupOperations.backUp(view, id, type, Optional.empty()))));
-                }
-                declared.verification()
-                        .ifPresent(cron -> schedules.put(
-                                "backups/" + id + "/verification",
-                                schedule(
-                                        id,
-                                        declared,
-                                        cron,
-                                        view -> BackupOperations.verify(view, id, RecoveryTarget.LATEST))));
-            });
+            BackupOperations.location(snapshot.cluster())
+                    .ifPresent(declared -> declared.all().forEach(location -> add(location, schedules)));
         }
         return Map.copyOf(schedules);
     }
 
+    /** Each repository has operations of its own, so that a failure in one does not affect the other. */
+    private static void add(BackupLocation location, Map<String, OperationScheduler.Schedule> schedules) {
+        ClusterId id = location.cluster();
+        BackupSchedule declared = location.settings().schedule();
+        String prefix = "backups/" + id + (location.name() == RepositoryName.FIRST ? "/" : "/second/");
+        for (BackupType type : BackupType.values()) {
+            Function<StateView, OperationDefinition> backUp = view -> BackupOperations.inRepository(
+                    view, location.name(), BackupOperations.backUp(view, id, type, Optional.empty()));
+            declared.expressionFor(type)
+                    .ifPresent(cron -> schedules.put(
+                            prefix + type.name().toLowerCase(Locale.ROOT), schedule(location, cron, backUp)));
+        }
+        RecoveryTarget target = RecoveryTarget.LATEST.withRepository(location.selected());
+        declared.verification()
+                .ifPresent(cron -> schedules.put(
+                        prefix + "verification",
+                        schedule(location, cron, view -> BackupOperations.verify(view, id, target))));
+    }
+
     /** A cluster that has no database yet, or whose backups were just removed, has nothing to back up. */
     private static OperationScheduler.Schedule schedule(
-            ClusterId id, BackupSchedule declared, String cron, Function<StateView, OperationDefinition> define) {
+            BackupLocation location, String cron, Function<StateView, OperationDefinition> define) {
+        ClusterId id = location.cluster();
         return new OperationScheduler.Schedule(
                 CronSchedules.parse(cron),
-                CronSchedules.parseZone(declared.timeZone()),
+                CronSchedules.parseZone(location.settings().schedule().timeZone()),
                 (change, _) -> change.primary(id)
                         .flatMap(_ -> change.cluster(id))
                         .flatMap(BackupOperations::location)
+                        .flatMap(current -> current.select(location.selected()))
                         .map(_ -> define.apply(change)));
     }
 }

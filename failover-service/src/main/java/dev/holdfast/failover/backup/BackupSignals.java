@@ -29,23 +29,26 @@ final class BackupSignals implements SignalSource {
     void update(BackupStatus status, BackupSchedule schedule, Instant now) {
         Map<String, String> labels = Signal.labelsOf(status.cluster());
         Map<Boolean, List<String>> problems = status.problems().stream()
-                .filter(problem -> !(problem.equals(BackupQueries.NO_BACKUP)
+                .filter(problem -> !(problem.endsWith(BackupQueries.NO_BACKUP)
                         && status.running().isPresent()))
-                .collect(Collectors.partitioningBy(problem -> problem.startsWith(BackupQueries.VERIFICATION_FAILED)));
+                .collect(Collectors.partitioningBy(problem -> problem.contains(BackupQueries.VERIFICATION_FAILED)));
         List<Signal> signals = new ArrayList<>();
         signals.add(Signal.of(
                 AlertType.BACKUP_FAILING, labels, summarize(status, problems.getOrDefault(false, List.of()))));
         signals.add(Signal.of(
                 AlertType.VERIFICATION_FAILED, labels, summarize(status, problems.getOrDefault(true, List.of()))));
-        status.backups().stream()
-                .filter(backup -> !backup.isCorrupt())
-                .map(Backup::completedAt)
-                .max(Comparator.naturalOrder())
+        status.repositories().values().stream()
+                .flatMap(repository -> repository.backups().stream()
+                        .filter(backup -> !backup.isCorrupt())
+                        .map(Backup::completedAt)
+                        .max(Comparator.naturalOrder())
+                        .stream())
+                .min(Comparator.naturalOrder())
                 .ifPresent(newest -> signals.add(new Signal(
                         AlertType.BACKUP_STALE,
                         labels,
                         hoursOverdue(schedule, newest, now),
-                        "The newest backup of cluster %s is from %s, although a later one was due."
+                        "The newest backup in a repository of cluster %s is from %s, although a later one was due."
                                 .formatted(status.cluster(), newest))));
         clusters.put(status.cluster(), signals);
     }

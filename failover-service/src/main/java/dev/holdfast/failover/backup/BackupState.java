@@ -1,5 +1,6 @@
 package dev.holdfast.failover.backup;
 
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
@@ -14,10 +15,15 @@ import java.util.Optional;
  * outlive the store.
  *
  * @param degraded whether the journal's last word is that the backups have problems
+ * @param lastVerification in the first repository
  */
 @RecordBuilder
 public record BackupState(
-        ClusterId cluster, boolean degraded, Optional<VerificationReport> lastVerification, Revision version)
+        ClusterId cluster,
+        boolean degraded,
+        Optional<VerificationReport> lastVerification,
+        Optional<VerificationReport> lastSecondVerification,
+        Revision version)
         implements BackupStateBuilder.With {
 
     public static final ResourceType<BackupState> TYPE = ResourceType.of(
@@ -29,6 +35,17 @@ public record BackupState(
             .ownedByCluster(BackupState::cluster);
 
     static BackupState of(StateView view, ClusterId cluster) {
-        return view.resource(TYPE, cluster).orElse(new BackupState(cluster, false, Optional.empty(), Revision.NONE));
+        return view.resource(TYPE, cluster)
+                .orElse(new BackupState(cluster, false, Optional.empty(), Optional.empty(), Revision.NONE));
+    }
+
+    public Optional<VerificationReport> lastVerificationOf(RepositoryName repository) {
+        return repository == RepositoryName.FIRST ? lastVerification : lastSecondVerification;
+    }
+
+    BackupState withVerification(RepositoryName repository, VerificationReport report) {
+        return repository == RepositoryName.FIRST
+                ? withLastVerification(Optional.of(report))
+                : withLastSecondVerification(Optional.of(report));
     }
 }

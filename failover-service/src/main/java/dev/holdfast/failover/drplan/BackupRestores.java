@@ -7,6 +7,7 @@ import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.restore.RestoreOperations;
 import dev.holdfast.failover.restore.RestoreRequest;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.operation.OperationDefinition;
@@ -35,7 +36,7 @@ final class BackupRestores implements Restores {
     }
 
     @Override
-    public Optional<VerificationReport> lastVerification(StateView view, ClusterId cluster) {
-        return view.resource(BackupState.TYPE, cluster).flatMap(BackupState::lastVerification);
+    public Optional<VerificationReport> lastVerification(StateView view, ClusterId cluster, RepositoryName repository) {
+        return view.resource(BackupState.TYPE, cluster).flatMap(state -> state.lastVerificationOf(repository));
     }
 }

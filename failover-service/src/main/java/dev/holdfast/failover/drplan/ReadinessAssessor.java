@@ -61,11 +61,17 @@ public record ReadinessAssessor(
         });
         step.restore()
                 .ifPresent(restore -> checks.add(judge(
-                        rules,
-                        CheckType.BACKUP_AGE,
-                        () -> backups.apply(restore.origin()),
-                        (view, status) -> rules.backups(
-                                view.now(), status.backups(), status.archivedUntil(), status.problems()))));
+                        rules, CheckType.BACKUP_AGE, () -> backups.apply(restore.origin()), (view, status) -> {
+                            // A restore uses the second repository if the first is lost.
+                            BackupStatus.RepositoryStatus usable = status.secondRepository()
+                                    .filter(_ -> status.archivedUntil().isEmpty())
+                                    .orElseGet(() -> status.repositories()
+                                            .values()
+                                            .iterator()
+                                            .next());
+                            return rules.backups(
+                                    view.now(), usable.backups(), usable.archivedUntil(), status.problems());
+                        })));
         step.scale()
                 .ifPresent(scale -> checks.add(judge(
                         rules,

@@ -5,10 +5,10 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.client.CallFailures;
-import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
@@ -148,15 +148,16 @@ public final class JobClient {
     }
 
     /**
-     * Lists the repository through the first of the nodes that can read it.
+     * Returns what the first of the nodes that responds knows about the repository.
      *
-     * @throws ProblemException with {@code repository-unavailable} and the first node's error if none can
+     * @throws ProblemException with {@code repository-unavailable}
+     *     if there is no such node, or it cannot read the repository
      */
-    public BackupCatalog catalog(List<Node> nodes, BackupLocation location) {
+    public RepositoryListing listing(List<Node> nodes, BackupLocation location) {
         List<String> errors = new ArrayList<>();
         for (Node node : nodes) {
             try {
-                return agentOf(node).catalog(location);
+                return agentOf(node).listing(location);
             } catch (RestClientResponseException e) {
                 // The other nodes would most likely get the same error, each after the same timeout.
                 errors.addFirst("On " + node.id() + ": " + CallFailures.detailOrBody(e.getResponseBodyAsString()));

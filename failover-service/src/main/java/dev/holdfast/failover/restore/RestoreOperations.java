@@ -51,7 +51,7 @@ public final class RestoreOperations {
         ClusterId id = request.cluster();
         ClusterSnapshot cluster = FailoverCommands.requirePostgresCluster(view, id);
         BackupOperations.requireConsistent(request.target());
-        sourceLocation(view, cluster, request.sourceCluster());
+        sourceLocation(view, cluster, request);
         Optional<PrimaryRecord> record = cluster.primary().map(ClusterPrimary::record);
         boolean confirmed = checkConfirmation(id, request.confirm(), record.isPresent() && !request.pauses());
         if (record.isEmpty()
@@ -116,11 +116,13 @@ public final class RestoreOperations {
     }
 
     /** Returns where the source's backups are, or throws {@code backups-not-configured}. */
-    static BackupLocation sourceLocation(StateView view, ClusterSnapshot cluster, ClusterId source) {
-        return view.cluster(source)
+    static BackupLocation sourceLocation(StateView view, ClusterSnapshot cluster, RestoreRequest request) {
+        ClusterId source = request.sourceCluster();
+        BackupLocation location = view.cluster(source)
                 .flatMap(BackupOperations::location)
                 .orElseGet(() ->
                         BackupOperations.requireLocation(cluster.cluster()).ofCluster(source));
+        return BackupOperations.select(location, request.target().repository());
     }
 
     /** A standby is preferred, because recovery then takes no disk bandwidth or space from the primary. */

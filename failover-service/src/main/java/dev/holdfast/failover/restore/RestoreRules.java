@@ -8,6 +8,7 @@ import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.job.PolledStep;
 import dev.holdfast.failover.job.StepCall;
 import dev.holdfast.failover.job.StepCalls;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
@@ -192,7 +193,11 @@ final class RestoreRules implements OperationRules<StepCall> {
 
     /** Makes everything up to now recoverable. A restore must also work without this, when the primary is lost. */
     private PolledStep archiveWal(OperationStep step, Optional<ClusterSnapshot> owner) {
-        Optional<BackupLocation> location = owner.map(ClusterSnapshot::cluster).flatMap(BackupOperations::location);
+        Optional<RepositoryName> repository =
+                parameters.target().repository().filter(_ -> step.kind().equals(RestoreOperations.ARCHIVE_WAL));
+        Optional<BackupLocation> location = owner.map(ClusterSnapshot::cluster)
+                .flatMap(BackupOperations::location)
+                .flatMap(declared -> declared.select(repository));
         Optional<Node> primary = owner.flatMap(BackupOperations::primaryNode).filter(_ -> location.isPresent());
         String skipReason = "No primary is archiving WAL.";
         return PolledStep.of(

@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * A restore.
  *
- * @param plan the backup and WAL that it needs; only in the response that starts it, including a dry run
+ * @param plan the backup and WAL that it needs; only in the response that starts it, including a dry run. Empty
+ *     if the repository has not been listed in time, in which case the restore makes its own plan
  * @param progress of the running step, if its agent reports any
  * @param awaitingApproval whether it has paused before its cutover
  * @param approvalDeadline when it fails and its copy is deleted; empty unless it awaits approval

@@ -14,9 +14,8 @@ import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.maintenance.api.OperationView;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.backup.ClusterHistory;
-import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
-import dev.holdfast.model.backup.UnrecoverableTargetException;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
@@ -69,7 +68,7 @@ class RestoresController {
 
     private static final Logger log = LoggerFactory.getLogger(RestoresController.class);
 
-    private static final ProblemType NOT_RECOVERABLE =
+    static final ProblemType NOT_RECOVERABLE =
             ProblemType.of(409, "target-not-recoverable", "The repository lacks what the target needs");
 
     private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(3);
@@ -109,6 +108,7 @@ class RestoresController {
             responseCode = "409",
             description =
                     "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured,"
+                            + " listing-in-progress (only in a dry run),"
                             + " cluster-not-ready, no-primary or operation-in-progress",
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> restore(@Valid @RequestBody RestoreRequest body, WriteRequest write) {
@@ -121,16 +121,17 @@ class RestoresController {
                         Optional.of(body.cluster()),
                         body.pauseBeforeCutover())
                 : body;
-        Supplier<RestoreView.RestorePlan> plan = OperationStarter.checkInAdvance(() -> plan(request));
+        Supplier<Optional<RestoreView.RestorePlan>> plan =
+                OperationStarter.checkInAdvance(() -> plan(request, write.dryRun()));
         return operations.start(
                 write,
                 body,
                 view -> RestoreOperations.define(view, request),
                 PATH + "/",
-                operation -> new RestoreView(operation, Optional.of(plan.get()), Optional.empty()));
+                operation -> new RestoreView(operation, plan.get(), Optional.empty()));
     }
 
-    private RestoreView.RestorePlan plan(RestoreRequest request) {
+    private Optional<RestoreView.RestorePlan> plan(RestoreRequest request, boolean dryRun) {
         record Input(
                 List<Node> nodes,
                 Node node,
@@ -144,7 +145,7 @@ class RestoresController {
             return new Input(
                     cluster.nodes(),
                     RestoreOperations.selectNode(cluster, request.node()),
-                    RestoreOperations.sourceLocation(view, cluster, request.sourceCluster()),
+                    RestoreOperations.sourceLocation(view, cluster, request),
                     view.clusterSnapshot(request.sourceCluster())
                             .flatMap(source -> BackupOperations.primaryNode(source)
                                     .filter(primary -> BackupOperations.isHealthy(source, primary))),
@@ -157,18 +158,15 @@ class RestoresController {
         });
         // A copy can be inspected while other nodes are down. The approval checks them.
         requireAgents(request.pauses() ? List.of(input.node()) : input.nodes());
-        try {
-            Optional<AgentReport> source = input.sourcePrimary().flatMap(this::reportOf);
-            RecoveryPlanner planner = new RecoveryPlanner(
-                    jobs.catalog(List.of(input.node()), input.location()),
-                    input.history().map(known -> known.identifiedBy(source.flatMap(AgentReport::systemIdentifier))));
-            boolean willBeArchived = source.filter(report -> mayHaveWritten(report, request.target()))
-                            .isPresent()
-                    && isArchiving(input.sourcePrimary().orElseThrow(), request.sourceCluster());
-            return RestoreView.RestorePlan.of(input.location(), planner.plan(request.target(), willBeArchived));
-        } catch (UnrecoverableTargetException e) {
-            throw ProblemException.ofField(NOT_RECOVERABLE, "target", String.valueOf(e.getMessage()));
-        }
+        RestoreListings listings = RestoreListings.of(jobs, input.node(), input.location());
+        Optional<AgentReport> source = input.sourcePrimary().flatMap(this::reportOf);
+        return listings.plan(
+                input.history().map(known -> known.identifiedBy(source.flatMap(AgentReport::systemIdentifier))),
+                request.target(),
+                name -> source.filter(report -> mayHaveWritten(report, request.target()))
+                                .isPresent()
+                        && isArchiving(input.sourcePrimary().orElseThrow(), request.sourceCluster(), name),
+                dryRun);
     }
 
     /** Returns false for an LSN that is well beyond the primary's last reported position. */
@@ -186,10 +184,11 @@ class RestoresController {
     }
 
     /** WAL that is not archived yet counts only if the primary confirms that its archiving works. */
-    private boolean isArchiving(Node primary, ClusterId source) {
+    private boolean isArchiving(Node primary, ClusterId source, RepositoryName name) {
         try {
             return store.read(view -> view.cluster(source))
                     .flatMap(BackupOperations::location)
+                    .flatMap(location -> location.select(Optional.of(name)))
                     .filter(location ->
                             jobs.agentOf(primary).configureArchive(location).works())
                     .isPresent();

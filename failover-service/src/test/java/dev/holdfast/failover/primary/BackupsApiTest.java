@@ -335,7 +335,8 @@ class BackupsApiTest extends RecoveryApiTestBase {
         backupReconciler.runOnce();
 
         assertThat(agents())
-                .allMatch(agent -> agent.backups.archive.equals(Optional.of(new BackupLocation(db, BACKUPS))));
+                .allMatch(agent -> agent.backups.archive.equals(
+                        Optional.of(new BackupLocation(db, BACKUPS).all().getFirst())));
         assertThat(operationsOfType(BackupOperations.BACKUP)).hasSize(1);
         assertThat(events("BACKUPS_.*")).containsExactly("BACKUPS_ENABLED");
         Backup first = repository().backups.getFirst();

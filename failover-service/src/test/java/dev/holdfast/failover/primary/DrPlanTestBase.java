@@ -35,6 +35,7 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.RecoveryWindow;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
@@ -333,9 +334,11 @@ abstract class DrPlanTestBase {
                 "/backups",
                 true,
                 Optional.empty(),
+                Optional.empty(),
                 List.of(backup),
                 List.of(new RecoveryWindow(1, at, at, Lsn.ZERO, Lsn.ZERO, Optional.empty())),
                 Optional.of(at),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of());
@@ -360,7 +363,8 @@ abstract class DrPlanTestBase {
         }
 
         @Override
-        public Optional<VerificationReport> lastVerification(StateView view, ClusterId cluster) {
+        public Optional<VerificationReport> lastVerification(
+                StateView view, ClusterId cluster, RepositoryName repository) {
             return verification;
         }
     }

@@ -15,6 +15,7 @@ import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.backup.WalRange;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
 
@@ -57,8 +59,18 @@ final class FakeBackupAgent implements BackupAgentApi {
         /** What the primary says about the commits that are not archived. */
         volatile Optional<Instant> completeUntil = Optional.empty();
 
+        private @Nullable Repository second;
+
         Repository(InstantSource clock) {
             this.clock = clock;
+        }
+
+        /** Returns the storage of {@code secondRepository}. */
+        synchronized Repository second() {
+            if (second == null) {
+                second = new Repository(clock);
+            }
+            return second;
         }
 
         /** Adds a backup that ended a minute ago. The nth backup lies in the nth WAL segment. */
@@ -133,8 +145,13 @@ final class FakeBackupAgent implements BackupAgentApi {
                 .toList();
     }
 
+    private Repository repositoryOf(BackupLocation location) {
+        return location.name() == RepositoryName.FIRST ? repository : repository.second();
+    }
+
     @Override
     public ArchiveStatus configureArchive(BackupLocation location) {
+        Repository repository = repositoryOf(location);
         agent.requireReachable();
         archive = Optional.of(location);
         return new ArchiveStatus(
@@ -162,7 +179,7 @@ final class FakeBackupAgent implements BackupAgentApi {
     @Override
     public RepositoryListing listing(BackupLocation location) {
         BackupCatalog catalog = catalog(location);
-        RepositoryListing.State state = repository.listing;
+        RepositoryListing.State state = repositoryOf(location).listing;
         return new RepositoryListing(
                 state,
                 repository.clock.instant(),
@@ -171,6 +188,7 @@ final class FakeBackupAgent implements BackupAgentApi {
 
     @Override
     public BackupCatalog catalog(BackupLocation location) {
+        Repository repository = repositoryOf(location);
         agent.requireReachable();
         repository.error.ifPresent(error -> {
             throw new HttpClientErrorException(
@@ -185,11 +203,12 @@ final class FakeBackupAgent implements BackupAgentApi {
         requests.putIfAbsent(id, request);
         return statuses.compute(
                 id,
-                (_, known) ->
-                        known == null || known.state() == JobStatus.State.RUNNING ? run(id, request.action()) : known);
+                (_, known) -> known == null || known.state() == JobStatus.State.RUNNING
+                        ? run(id, request.action(), repositoryOf(request.location()))
+                        : known);
     }
 
-    private JobStatus run(UUID id, JobAction action) {
+    private JobStatus run(UUID id, JobAction action, Repository repository) {
         if (repository.held.contains(action.getClass())) {
             return new JobStatus(id, JobStatus.State.RUNNING, "Copying", Optional.of(40), Optional.empty());
         }
@@ -199,7 +218,7 @@ final class FakeBackupAgent implements BackupAgentApi {
             return JobStatus.of(id, JobStatus.State.RUNNING, "Serving");
         }
         if (action instanceof JobAction.VerifyBackup) {
-            return verify(id, fails ? List.of("File base/1/1259 is damaged.") : List.of());
+            return verify(id, repository, fails ? List.of("File base/1/1259 is damaged.") : List.of());
         }
         if (repository.hasInvalidPages && action instanceof JobAction.TakeBackup(var type, var snapshot)) {
             Backup backup = repository
@@ -217,10 +236,10 @@ final class FakeBackupAgent implements BackupAgentApi {
         }
         return fails
                 ? JobStatus.of(id, JobStatus.State.FAILED, "No space left on device")
-                : JobStatus.of(id, JobStatus.State.SUCCEEDED, apply(id, action));
+                : JobStatus.of(id, JobStatus.State.SUCCEEDED, apply(id, action, repository));
     }
 
-    private String apply(UUID id, JobAction action) {
+    private String apply(UUID id, JobAction action, Repository repository) {
         if (action instanceof JobAction.TakeBackup(var type, var snapshot)) {
             return "Took backup " + repository.add(type, snapshot).label() + ".";
         }
@@ -237,7 +256,7 @@ final class FakeBackupAgent implements BackupAgentApi {
         return "Finished " + action.getClass().getSimpleName() + ".";
     }
 
-    private JobStatus verify(UUID id, List<String> problems) {
+    private JobStatus verify(UUID id, Repository repository, List<String> problems) {
         Instant now = repository.clock.instant();
         if (problems.isEmpty()) {
             repository.backups.replaceAll(backup -> backup.withVerifiedAt(Optional.of(now)));

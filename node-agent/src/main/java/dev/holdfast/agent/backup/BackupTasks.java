@@ -107,8 +107,7 @@ final class BackupTasks implements JobRunner {
                 succeeded(id, releaseSnapshot(repositories.open(location), name));
             case JobAction.ArchiveWal _ ->
                 succeeded(id, "Archived WAL up to segment " + archive.archiveCurrentSegment(location) + ".");
-            case JobAction.StageRestore restore ->
-                succeeded(id, stage(id, location, repositories.open(location), restore, progress));
+            case JobAction.StageRestore restore -> succeeded(id, stage(id, location, restore, progress));
             case JobAction.VerifyBackup verify -> verify(id, location, repositories.open(location), verify, progress);
             case JobAction.OpenPreview(var restore, var parameters) ->
                 succeeded(id, preview.serve(restore, () -> copyParameters(parameters), parameters, progress));
@@ -232,32 +231,28 @@ final class BackupTasks implements JobRunner {
     private static String releaseSnapshot(Repository repository, String name)
             throws IOException, PostgresException, InterruptedException {
         Optional<Backup> backup = repository.list().snapshot(name);
-        if (backup.isPresent()) {
-            repository.annotate(backup.get(), Repository.SNAPSHOT, "");
+        if (backup.isEmpty()) {
+            return "The repository has no snapshot named " + name + ".";
         }
+        repository.annotate(backup.get(), Repository.SNAPSHOT, "");
         return "Snapshot " + name + " is no longer exempt from retention.";
     }
 
-    private String stage(
-            UUID id, BackupLocation source, Repository repository, JobAction.StageRestore request, Progress progress)
+    private String stage(UUID id, BackupLocation source, JobAction.StageRestore request, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         if (staged.isStaged(id) || staged.isInstalled(id)) {
             return "The data is already restored to " + request.target().describe() + ".";
         }
-        Optional<BackupLocation> otherArchive = request.archive().filter(location -> !location.isSameAs(source));
-        if (otherArchive.isPresent()
-                && repositories
-                        .open(otherArchive.get())
-                        .summarize()
-                        .systemIdentifier()
-                        .isPresent()) {
-            throw new PostgresException("The " + otherArchive.get() + " is in use for the data that would be replaced."
-                    + " Remove postgresql.backup, restore, and then declare it with a new location");
-        }
+        requireUnusedArchives(request.archive(), source);
         Optional<ClusterHistory> history = identify(request.history(), source);
-        BackupCatalog catalog = listForRecovery(repository, source, history, progress);
-        RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
-        RecoveryPlan plan = plan(planner, request.target());
+        RestoreSource chosen = RestoreSource.choose(
+                source,
+                history,
+                request.target(),
+                location -> listForRecovery(repositories.open(location), location, history, progress));
+        Repository repository = repositories.open(chosen.location());
+        RecoveryPlanner planner = new RecoveryPlanner(chosen.catalog(), history);
+        RecoveryPlan plan = chosen.plan();
         if (!local.dataDirectory().exists()) {
             // They may be left from a time when the node belonged to the source.
             archive.deleteScripts();
@@ -266,7 +261,7 @@ final class BackupTasks implements JobRunner {
         Map<String, String> parameters =
                 Map.of("archive_mode", "on", LIBRARIES, preloadLibraries(request.parameters()));
         int reserved = Math.max(
-                Math.max(request.reservedTimeline(), catalog.timelineIds().last()),
+                Math.max(request.reservedTimeline(), chosen.highestTimeline()),
                 history.map(ClusterHistory::highestTimeline).orElse(0));
         preview.discard();
         IsolatedServer server = server(staged.directory());
@@ -280,16 +275,33 @@ final class BackupTasks implements JobRunner {
             server.adopt(isCopy);
             recovery.restoreAutoConfiguration();
             staged.markStaged(id);
-            return "Restored backup %s to %s: %s. The data continues on timeline %d%s."
+            return "Restored backup %s to %s: %s. The data continues on timeline %d%s.%s"
                     .formatted(
                             plan.backup().label(),
                             request.target().describe(),
                             result.summary(),
                             reserved + 1,
-                            isCopy ? ", with any subscriptions disabled" : "");
+                            isCopy ? ", with any subscriptions disabled" : "",
+                            chosen.remarks());
         } finally {
             if (!staged.isStaged(id)) {
                 discardUninterruptibly(server);
+            }
+        }
+    }
+
+    /** The restored data must not be archived to a repository that holds another history. */
+    private void requireUnusedArchives(Optional<BackupLocation> declared, BackupLocation source)
+            throws IOException, PostgresException, InterruptedException {
+        for (BackupLocation location : declared.map(BackupLocation::all).orElse(List.of())) {
+            if (source.all().stream().noneMatch(location::isSameAs)
+                    && repositories
+                            .open(location)
+                            .summarize()
+                            .systemIdentifier()
+                            .isPresent()) {
+                throw new PostgresException("The " + location + " is in use for the data that would be replaced."
+                        + " Remove postgresql.backup, restore, and then declare it with a new location");
             }
         }
     }

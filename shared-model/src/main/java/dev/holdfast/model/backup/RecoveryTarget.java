@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * @param backup the label of the backup to start from; default: the best one for the target
  * @param timeline default: the timeline that the cluster was on at {@code time}, or else that of its primary;
  *     required if that is ambiguous
+ * @param repository default: the better one for a restore (see {@link RepositoryChoice}), and the first for a
+ *     verification
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)
@@ -33,11 +35,18 @@ public record RecoveryTarget(
                 restorePoint,
         Optional<@Pattern(regexp = DnsLabel.PATTERN, message = "must be the name of a snapshot") String> snapshot,
         Optional<@Pattern(regexp = "[0-9A-Z_-]{1,63}", message = "must be the label of a backup") String> backup,
-        Optional<@Min(1) Integer> timeline)
+        Optional<@Min(1) Integer> timeline,
+        Optional<RepositoryName> repository)
         implements RecoveryTargetBuilder.With {
 
     public static final RecoveryTarget LATEST = new RecoveryTarget(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     /** Returns why the fields contradict each other, or empty if they do not. */
     public Optional<String> conflict() {

@@ -102,7 +102,7 @@ class ConsoleActionsIT {
     @Tag("system")
     void restoresOnlyWithTimeAndConfirmation() {
         control.accept("/restores", """
-                {"operation": {"id": "op-1"}, "plan": {"timeline": 1, "walBytes": 33554432,
+                {"operation": {"id": "op-1"}, "plan": {"repository": "/backups", "timeline": 1, "walBytes": 33554432,
                  "backup": {"label": "20260101-080000F", "completedAt": "2026-01-01T08:00:00Z", "databaseBytes": 1024}}}""");
         tab.open("backups");
         tab.button("Restore, orders").click();

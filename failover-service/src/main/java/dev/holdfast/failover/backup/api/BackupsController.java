@@ -2,6 +2,7 @@ package dev.holdfast.failover.backup.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.backup.BackupOperations;
@@ -13,6 +14,7 @@ import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupDeletion;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
@@ -45,11 +47,12 @@ class BackupsController {
 
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "backup-not-found", "No such backup");
 
-    /** A request for a backup. The type defaults to {@code FULL}. */
+    /** A request for a backup. The type defaults to {@code FULL}, and the repository to {@code FIRST}. */
     @Schema(name = "BackupRequest")
-    record BackupRequest(BackupType type) {
+    record BackupRequest(BackupType type, RepositoryName repository) {
         BackupRequest {
             type = requireNonNullElse(type, BackupType.FULL);
+            repository = requireNonNullElse(repository, RepositoryName.FIRST);
         }
     }
 
@@ -84,9 +87,14 @@ class BackupsController {
             @PathVariable ClusterId id,
             @Valid @RequestBody(required = false) @Nullable BackupRequest body,
             WriteRequest write) {
-        BackupRequest request = requireNonNullElse(body, new BackupRequest(BackupType.FULL));
+        BackupRequest request = requireNonNullElse(body, new BackupRequest(BackupType.FULL, RepositoryName.FIRST));
         return operations.start(
-                write, request, view -> BackupOperations.backUp(view, id, request.type(), Optional.empty()));
+                write,
+                request,
+                view -> BackupOperations.inRepository(
+                        view,
+                        request.repository(),
+                        BackupOperations.backUp(view, id, request.type(), Optional.empty())));
     }
 
     @DeleteMapping("/{label}")
@@ -100,14 +108,25 @@ class BackupsController {
             @Parameter(description = "Whether to also delete the backups that depend on it.")
                     @RequestParam(defaultValue = "false")
                     boolean cascade,
+            @Parameter(description = "Repository of the cluster.") @RequestParam(defaultValue = "FIRST")
+                    RepositoryName repository,
             WriteRequest write) {
-        Supplier<List<String>> labels = OperationStarter.checkInAdvance(() -> selectForDeletion(id, label, cascade));
-        return operations.start(write, cascade, view -> BackupOperations.deleteBackups(view, id, labels.get()));
+        Supplier<List<String>> labels =
+                OperationStarter.checkInAdvance(() -> selectForDeletion(id, repository, label, cascade));
+        return operations.start(
+                write,
+                List.of(cascade, repository),
+                view -> BackupOperations.inRepository(
+                        view, repository, BackupOperations.deleteBackups(view, id, labels.get())));
     }
 
     /** The primary's agent repeats the check before it deletes anything. */
-    private List<String> selectForDeletion(ClusterId id, String label, boolean cascade) {
-        BackupCatalog catalog = queries.catalog(id);
+    private List<String> selectForDeletion(ClusterId id, RepositoryName repository, String label, boolean cascade) {
+        RepositoryListing listing = queries.listing(id, repository);
+        BackupCatalog catalog = listing.catalog()
+                .filter(listed -> listing.state() == RepositoryListing.State.CURRENT
+                        || listed.backup(label).isPresent())
+                .orElseThrow(() -> BackupQueries.listingInProgress(listing, "Repeat the request later."));
         if (catalog.backup(label).isEmpty()) {
             throw new ProblemException(NOT_FOUND, "Cluster " + id + " has no backup with this label.");
         }

@@ -1,6 +1,9 @@
 package dev.holdfast.failover.backup.api;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.api.Page;
+import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.backup.BackupOperations;
@@ -10,10 +13,12 @@ import dev.holdfast.failover.maintenance.api.OperationView;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -43,7 +48,7 @@ class SnapshotsController {
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "snapshot-not-found", "No such snapshot");
     private static final ProblemType EXISTS = ProblemType.of(409, "snapshot-exists", "The snapshot already exists");
 
-    /** A request for a snapshot, whose name must be unique in the cluster. */
+    /** A request for a snapshot, whose name must be unique in its repository, by default the first. */
     @Schema(name = "SnapshotRequest")
     record SnapshotRequest(
             @NotNull ClusterId cluster,
@@ -52,7 +57,13 @@ class SnapshotsController {
             @Pattern(
                     regexp = DnsLabel.PATTERN,
                     message = "must be lower-case letters, digits and inner hyphens, such as \"before-upgrade\"")
-            String name) {}
+            String name,
+
+            RepositoryName repository) {
+        SnapshotRequest {
+            repository = requireNonNullElse(repository, RepositoryName.FIRST);
+        }
+    }
 
     private final BackupQueries queries;
     private final OperationStarter operations;
@@ -67,9 +78,15 @@ class SnapshotsController {
             operationId = "listSnapshots",
             summary = "List database snapshots",
             description = "Returns the oldest first.")
-    Page<Backup> snapshots(@RequestParam ClusterId cluster) {
+    Page<Backup> snapshots(
+            @RequestParam ClusterId cluster,
+            @Parameter(description = "Repository of the cluster.") @RequestParam(defaultValue = "FIRST")
+                    RepositoryName repository) {
+        RepositoryListing listing = queries.listing(cluster, repository);
+        BackupCatalog catalog = listing.catalog()
+                .orElseThrow(() -> BackupQueries.listingInProgress(listing, "Repeat the request later."));
         return new Page<>(
-                queries.catalog(cluster).backups().stream()
+                catalog.backups().stream()
                         .filter(backup -> backup.snapshot().isPresent())
                         .toList(),
                 Optional.empty());
@@ -80,13 +97,16 @@ class SnapshotsController {
             Takes a full backup that retention never deletes. Restore it with `target.snapshot`.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> take(@Valid @RequestBody SnapshotRequest body, WriteRequest write) {
-        Supplier<BackupCatalog> catalog = OperationStarter.checkInAdvance(() -> queries.catalog(body.cluster()));
+        Supplier<Optional<BackupCatalog>> catalog = currentCatalog(body.cluster(), body.repository());
         return operations.start(write, body, view -> {
-            if (catalog.get().snapshot(body.name()).isPresent()) {
+            if (catalog.get().flatMap(current -> current.snapshot(body.name())).isPresent()) {
                 throw ProblemException.ofField(
                         EXISTS, "name", "is already used in cluster " + body.cluster() + "; choose another name");
             }
-            return BackupOperations.backUp(view, body.cluster(), BackupType.FULL, Optional.of(body.name()));
+            return BackupOperations.inRepository(
+                    view,
+                    body.repository(),
+                    BackupOperations.backUp(view, body.cluster(), BackupType.FULL, Optional.of(body.name())));
         });
     }
 
@@ -94,13 +114,29 @@ class SnapshotsController {
     @Operation(operationId = "deleteSnapshot", summary = "Delete a database snapshot", description = """
             Removes the name and applies retention, which deletes the backup unless it is still needed.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
-    ResponseEntity<?> delete(@PathVariable ClusterId cluster, @PathVariable String name, WriteRequest write) {
-        Supplier<BackupCatalog> catalog = OperationStarter.checkInAdvance(() -> queries.catalog(cluster));
-        return operations.start(write, "", view -> {
-            if (catalog.get().snapshot(name).isEmpty()) {
+    ResponseEntity<?> delete(
+            @PathVariable ClusterId cluster,
+            @PathVariable String name,
+            @Parameter(description = "Repository of the cluster.") @RequestParam(defaultValue = "FIRST")
+                    RepositoryName repository,
+            WriteRequest write) {
+        Supplier<Optional<BackupCatalog>> catalog = currentCatalog(cluster, repository);
+        return operations.start(write, repository, view -> {
+            if (catalog.get()
+                    .filter(current -> current.snapshot(name).isEmpty())
+                    .isPresent()) {
                 throw new ProblemException(NOT_FOUND, "Cluster " + cluster + " has no snapshot with this name.");
             }
-            return BackupOperations.deleteSnapshot(view, cluster, name);
+            return BackupOperations.inRepository(
+                    view, repository, BackupOperations.deleteSnapshot(view, cluster, name));
+        });
+    }
+
+    /** Supplies empty if the listing is slow. The job then checks the name, so that a large archive blocks nothing. */
+    private Supplier<Optional<BackupCatalog>> currentCatalog(ClusterId cluster, RepositoryName repository) {
+        return OperationStarter.checkInAdvance(() -> {
+            RepositoryListing listing = queries.listing(cluster, repository);
+            return listing.catalog().filter(_ -> listing.state() == RepositoryListing.State.CURRENT);
         });
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.failover.drplan.decision.DeclaredStep;
 import dev.holdfast.failover.drplan.decision.Restores;
 import dev.holdfast.failover.drplan.decision.RunSnapshot;
 import dev.holdfast.failover.drplan.model.DrStep;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.StepResult;
@@ -52,7 +53,10 @@ final class ScratchRestoreStep extends DeclaredStep {
         return snapshot.view()
                 .operation(snapshot.graph().childId(step))
                 .filter(child -> child.state() == OperationState.SUCCEEDED)
-                .flatMap(child -> restores.lastVerification(snapshot.view(), restore.origin())
+                .flatMap(child -> restores.lastVerification(
+                                snapshot.view(),
+                                restore.origin(),
+                                restore.target().repository().orElse(RepositoryName.FIRST))
                         .filter(report -> report.problems().isEmpty()
                                 && !report.startedAt().isAfter(child.endedAt().orElseThrow())))
                 .map(this::measure)

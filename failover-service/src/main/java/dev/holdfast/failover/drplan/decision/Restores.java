@@ -2,6 +2,7 @@ package dev.holdfast.failover.drplan.decision;
 
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.operation.OperationDefinition;
@@ -16,5 +17,5 @@ public interface Restores {
     /** Plans a restore into an isolated scratch instance. */
     OperationDefinition verify(StateView view, ClusterId cluster, RecoveryTarget target);
 
-    Optional<VerificationReport> lastVerification(StateView view, ClusterId cluster);
+    Optional<VerificationReport> lastVerification(StateView view, ClusterId cluster, RepositoryName repository);
 }
