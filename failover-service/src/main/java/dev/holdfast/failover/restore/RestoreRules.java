@@ -1,8 +1,11 @@
 package dev.holdfast.failover.restore;
 
+import java.util.List;
+import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.job.PolledStep;
@@ -234,8 +237,20 @@ final class RestoreRules implements OperationRules<StepCall> {
                 parameters.reservedTimeline(),
                 own,
                 declared.settings().postgresql().orElseThrow().parameters(),
-                source.flatMap(BackupOperations::history));
+                source.flatMap(BackupOperations::history).map(known -> known.identifiedBy(otherSourceIdentifier())));
         return JobClient.toResult(node, clients.jobs().run(node, recoveryJob(), location.get(), action, LONG_TIMEOUT));
+    }
+
+    /** The restoring agent reads the system identifier of its own cluster itself. */
+    private Optional<String> otherSourceIdentifier() {
+        return source.filter(_ -> !source.equals(cluster))
+                .flatMap(other -> BackupOperations.primaryNode(other)
+                        .filter(primary -> BackupOperations.isHealthy(other, primary)))
+                .map(primary -> clients.survey()
+                        .queryStatus(NodeAddresses.of(List.of(primary)), SOURCE_UNREACHABLE_LIMIT)
+                        .reports()
+                        .get(primary.id()))
+                .flatMap(AgentReport::systemIdentifier);
     }
 
     private Optional<BackupLocation> sourceLocation() {

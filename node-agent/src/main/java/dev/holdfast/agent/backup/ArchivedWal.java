@@ -15,13 +15,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /** Fetches segments from a repository into a temporary directory, and scans them for commits. Not thread-safe. */
 final class ArchivedWal implements AutoCloseable {
 
     private static final String PREFIX = "fetched-";
+    private static final AtomicLong INSTANCES = new AtomicLong();
     private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(2);
 
     private final PostgresBinaries binaries;
@@ -33,7 +34,7 @@ final class ArchivedWal implements AutoCloseable {
             throws IOException, PostgresException {
         String script = repository.restoreScript(data);
         this.binaries = binaries;
-        this.directory = local.settings().backupDirectory().resolve(PREFIX + UUID.randomUUID());
+        this.directory = local.settings().backupDirectory().resolve(PREFIX + INSTANCES.incrementAndGet());
         this.segmentSize = segmentSize;
         binaries.createDirectory(directory);
         DurableFile.write(directory.resolve("restore"), script);

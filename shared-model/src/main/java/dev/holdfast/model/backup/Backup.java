@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,8 +68,8 @@ public record Backup(
                 + defect.map(found -> " " + found.detail()).orElse("");
     }
 
-    /** Returns the earliest time that is certainly after the end of the backup. */
+    /** Returns the first whole second that is certainly after the end of the backup. */
     public Instant recoverableFrom() {
-        return completedAt.plusSeconds(1);
+        return completedAt.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     }
 }

@@ -57,23 +57,21 @@ public record BackupCatalog(
 
     /**
      * Returns each range at whose end a recovery can run out of WAL, newest first: the listed ranges, and their parts
-     * before a fork whose own segment is not archived.
+     * before each fork.
      */
     public List<WalRange> walEnds() {
         List<WalRange> ends = new ArrayList<>(wal);
         for (Timeline history : histories) {
             long fork = segmentOf(history.start().at());
-            if (rangeOf(history, fork).isEmpty()) {
-                rangeOf(history, fork - 1)
-                        .filter(range -> range.lastSegment() >= fork)
-                        .ifPresent(range -> ends.add(
-                                new WalRange(range.timeline(), range.firstSegment(), fork - 1, range.archivedAt())));
-            }
+            rangeOf(history, fork - 1)
+                    .filter(range -> range.lastSegment() >= fork)
+                    .ifPresent(range -> ends.add(
+                            new WalRange(range.timeline(), range.firstSegment(), fork - 1, range.archivedAt())));
         }
         ends.sort(Comparator.comparingInt(WalRange::timeline)
                 .thenComparingLong(WalRange::lastSegment)
                 .reversed());
-        return ends;
+        return ends.stream().distinct().toList();
     }
 
     public Optional<Backup> backup(String label) {

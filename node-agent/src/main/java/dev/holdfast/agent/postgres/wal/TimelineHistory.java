@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.wal;
 
+import java.util.HashMap;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.Lsn;
@@ -9,8 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The ancestors of a timeline, oldest first, with their switch points. */
 public record TimelineHistory(long timeline, List<Fork> forks) {
@@ -22,10 +21,8 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
         forks = List.copyOf(forks);
     }
 
-    private static final Pattern RESTORE_COMMENT =
-            Pattern.compile("(?m)^# Holdfast restored timeline (\\d+) at (\\S+)$");
-    private static final Pattern REPLACEMENT_COMMENT =
-            Pattern.compile("(?m)^# Holdfast timeline (\\d+) replaces timeline (\\d+)$");
+    private static final String RESTORE_PREFIX = "# Holdfast restored timeline ";
+    private static final String REPLACEMENT_PREFIX = "# Holdfast timeline ";
 
     /** The first timeline, which has no history. */
     public static final long FIRST = 1;
@@ -98,28 +95,29 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
 
     /** Returns the comment for a history file that records when a restore made this the cluster's timeline. */
     public static String restoreComment(long timeline, Instant at) {
-        return "# Holdfast restored timeline " + timeline + " at " + at + "\n";
+        return RESTORE_PREFIX + timeline + " at " + at + "\n";
     }
 
     /** Returns the comment for a history file that records which timeline a restore replaces. */
     public static String replacementComment(long timeline, long replaced) {
-        return "# Holdfast timeline " + timeline + " replaces timeline " + replaced + "\n";
+        return REPLACEMENT_PREFIX + timeline + " replaces timeline " + replaced + "\n";
     }
 
     /** Returns the restores in the comments of a history file, which PostgreSQL copies to those of its descendants. */
     public static List<Timeline.Restore> restores(String content) {
-        Map<String, Integer> replaced = REPLACEMENT_COMMENT
-                .matcher(content)
-                .results()
-                .collect(Collectors.toMap(
-                        line -> line.group(1), line -> Integer.valueOf(line.group(2)), (_, last) -> last));
-        return RESTORE_COMMENT
-                .matcher(content)
-                .results()
-                .map(line -> new Timeline.Restore(
-                        Integer.parseInt(line.group(1)),
-                        Instant.parse(line.group(2)),
-                        Optional.ofNullable(replaced.get(line.group(1)))))
+        Map<String, Integer> replaced = new HashMap<>();
+        comments(content, REPLACEMENT_PREFIX, " replaces timeline ")
+                .forEach(fields -> replaced.put(fields[0], Integer.valueOf(fields[1])));
+        return comments(content, RESTORE_PREFIX, " at ").stream()
+                .map(fields -> new Timeline.Restore(
+                        Integer.parseInt(fields[0]), Instant.parse(fields[1]), Optional.ofNullable(replaced.get(fields[0]))))
+                .toList();
+    }
+
+    private static List<String[]> comments(String content, String prefix, String separator) {
+        return content.lines()
+                .filter(line -> line.startsWith(prefix) && line.contains(separator))
+                .map(line -> line.substring(prefix.length()).split(separator, 2))
                 .toList();
     }
 

@@ -121,10 +121,11 @@ public final class WalDirectory {
      * @throws PostgresException if that segment was removed or cannot be read
      */
     public SegmentScan findCommit(Lsn from, long segmentSize) throws PostgresException {
-        // Older segments may be removed during the scan.
+        // The first file provides the header. Older ones may be removed, and those of former timelines may be blank.
         List<String> remaining = segments().stream()
                 .filter(name -> compareSegment(name, from.value(), segmentSize) >= 0)
-                .sorted(Comparator.comparing(name -> name.substring(TIMELINE_DIGITS)))
+                .sorted(Comparator.comparing((String name) -> name.substring(TIMELINE_DIGITS))
+                        .thenComparing(Comparator.reverseOrder()))
                 .toList();
         return SegmentScan.of(directory, remaining, from, Instant.MIN);
     }
