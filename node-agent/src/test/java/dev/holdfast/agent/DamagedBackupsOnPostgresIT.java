@@ -106,7 +106,7 @@ class DamagedBackupsOnPostgresIT {
                 assertThat(backups(node))
                         .as(name)
                         .contains(good)
-                        .filteredOn(Backup::isCorrupt)
+                        .filteredOn(Backup::corrupt)
                         .extracting(Backup::label)
                         .containsExactly(damaged.label());
                 Files.move(hidden, file);

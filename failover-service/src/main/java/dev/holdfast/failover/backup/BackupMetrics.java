@@ -41,7 +41,7 @@ final class BackupMetrics {
                                 time(
                                         cluster,
                                         status -> status.backups().stream()
-                                                .filter(backup -> !backup.isCorrupt())
+                                                .filter(backup -> !backup.corrupt())
                                                 .map(Backup::completedAt)))
                         .description(
                                 "Unix time at which the newest backup that is not corrupt ended; 0 if none is known")
@@ -53,7 +53,7 @@ final class BackupMetrics {
                                 time(
                                         cluster,
                                         status -> status.backups().stream()
-                                                .filter(backup -> !backup.isCorrupt())
+                                                .filter(backup -> !backup.corrupt())
                                                 .flatMap(backup -> backup.verifiedAt().stream())))
                         .description("Unix time of the last successful restore verification; 0 if none is known")
                         .baseUnit("seconds")

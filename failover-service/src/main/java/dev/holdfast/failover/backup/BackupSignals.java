@@ -39,7 +39,7 @@ final class BackupSignals implements SignalSource {
                 AlertType.VERIFICATION_FAILED, labels, summarize(status, problems.getOrDefault(true, List.of()))));
         status.repositories().values().stream()
                 .flatMap(repository -> repository.backups().stream()
-                        .filter(backup -> !backup.isCorrupt())
+                        .filter(backup -> !backup.corrupt())
                         .map(Backup::completedAt)
                         .max(Comparator.naturalOrder())
                         .stream())

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.restore;
 
-import java.util.List;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
@@ -24,6 +23,7 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;

@@ -159,7 +159,7 @@ final class BackupTasks implements JobRunner {
         }
         Backup backup = takenBy(id, catalog)
                 .orElseThrow(() -> new PostgresException("The backup finished, but the repository does not list it"));
-        if (backup.isCorrupt()) {
+        if (backup.corrupt()) {
             return new JobStatus(
                     id,
                     JobStatus.State.FAILED,

@@ -37,7 +37,7 @@ final class VerificationMarks {
                 repository.annotate(backup, Repository.DEFECT, "");
                 // amcheck does not read every page, so it cannot disprove the defects that remain.
                 Optional<Backup> corrupt =
-                        repository.list().backup(backup.label()).filter(Backup::isCorrupt);
+                        repository.list().backup(backup.label()).filter(Backup::corrupt);
                 if (corrupt.isPresent()) {
                     return List.of(corrupt.get().describeCorruption());
                 }
@@ -59,7 +59,7 @@ final class VerificationMarks {
                     .toList()) {
                 mark(repository, damaged, BackupDefect.Kind.DAMAGED_FILES, detail);
             }
-        } else if (!backup.isCorrupt()) {
+        } else if (!backup.corrupt()) {
             mark(repository, backup, BackupDefect.Kind.FAILED_VERIFICATION, detail);
         }
     }

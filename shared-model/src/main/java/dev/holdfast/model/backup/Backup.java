@@ -2,7 +2,6 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.holdfast.model.postgres.Lsn;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -53,8 +52,7 @@ public record Backup(
     }
 
     /** Returns whether a restore must not use the backup unless the request names it. */
-    @JsonIgnore
-    public boolean isCorrupt() {
+    public boolean corrupt() {
         return integrity == BackupIntegrity.CORRUPT;
     }
 

@@ -91,12 +91,12 @@ public record BackupCatalog(
     public List<String> findCorruptBackups() {
         List<String> problems = new ArrayList<>();
         for (Backup backup : backups) {
-            if (backup.isCorrupt() && !backup.hasDefect(BackupDefect.Kind.INVALID_PAGES)) {
+            if (backup.corrupt() && !backup.hasDefect(BackupDefect.Kind.INVALID_PAGES)) {
                 problems.add(backup.describeCorruption());
             }
         }
         backups.reversed().stream()
-                .takeWhile(Backup::isCorrupt)
+                .takeWhile(Backup::corrupt)
                 .filter(backup -> backup.hasDefect(BackupDefect.Kind.INVALID_PAGES))
                 .findFirst()
                 .ifPresent(backup ->

@@ -66,7 +66,7 @@ public final class BackupDeletion {
         // As a restore would, this follows the repository's history file.
         Timeline archived = catalog.timeline(history.id());
         return backups.filter(
-                        backup -> !backup.isCorrupt() && history.descendsFrom(backup) && archived.descendsFrom(backup))
+                        backup -> !backup.corrupt() && history.descendsFrom(backup) && archived.descendsFrom(backup))
                 .flatMap(backup -> planner.followWal(backup, history).stream())
                 .mapToLong(RecoveryPlan::lastSegment)
                 .max()

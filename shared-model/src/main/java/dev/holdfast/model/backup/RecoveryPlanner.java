@@ -109,7 +109,7 @@ public final class RecoveryPlanner {
         Set<String> problems = new LinkedHashSet<>();
         for (Backup backup : catalog.backups()) {
             Timeline own = catalog.timeline(backup.timeline());
-            if (!backup.isCorrupt() && followWal(backup, own).isEmpty()) {
+            if (!backup.corrupt() && followWal(backup, own).isEmpty()) {
                 problems.add(describeMissingOwnWal(backup, own));
             }
         }
@@ -131,7 +131,7 @@ public final class RecoveryPlanner {
     private RecoveryPlan planSnapshot(String name) throws UnrecoverableTargetException {
         Backup backup = catalog.snapshot(name)
                 .orElseThrow(() -> new UnrecoverableTargetException("The repository has no snapshot " + name + "."));
-        if (backup.isCorrupt()) {
+        if (backup.corrupt()) {
             throw new UnrecoverableTargetException(
                     "The snapshot %s is corrupt. To restore it anyway, set backup to %s, timeline to %d and lsn to %s."
                             .formatted(name, backup.label(), backup.timeline(), backup.stopLsn()));
@@ -149,14 +149,14 @@ public final class RecoveryPlanner {
 
     private List<Backup> backupsOn(Timeline timeline) {
         return catalog.backups().stream()
-                .filter(backup -> !backup.isCorrupt() && timeline.descendsFrom(backup))
+                .filter(backup -> !backup.corrupt() && timeline.descendsFrom(backup))
                 .toList();
     }
 
     private Backup selectBackup(RecoveryTarget target, Timeline timeline) throws UnrecoverableTargetException {
         List<Backup> candidates = catalog.backups().stream()
                 .filter(timeline::descendsFrom)
-                .filter(backup -> !backup.isCorrupt() || target.backup().isPresent())
+                .filter(backup -> !backup.corrupt() || target.backup().isPresent())
                 .filter(backup ->
                         target.time().filter(backup.recoverableFrom()::isAfter).isEmpty())
                 .filter(backup -> target.lsn()
@@ -175,7 +175,7 @@ public final class RecoveryPlanner {
             throw outsideWindow(
                     target,
                     "before the end of the first usable backup on timeline " + timeline.id()
-                            + (catalog.backups().stream().anyMatch(Backup::isCorrupt)
+                            + (catalog.backups().stream().anyMatch(Backup::corrupt)
                                     ? " (to use a corrupt one, set target.backup)"
                                     : ""));
         }

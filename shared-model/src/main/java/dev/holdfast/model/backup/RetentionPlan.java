@@ -114,7 +114,7 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
 
     private static List<Backup> usable(BackupCatalog catalog, Timeline history) {
         return catalog.backups().stream()
-                .filter(backup -> !backup.isCorrupt() && history.descendsFrom(backup))
+                .filter(backup -> !backup.corrupt() && history.descendsFrom(backup))
                 .toList();
     }
 
@@ -148,7 +148,7 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
         }
         // The window stands still while backups fail.
         Instant lastBackup = catalog.backups().stream()
-                .filter(backup -> !backup.isCorrupt())
+                .filter(backup -> !backup.corrupt())
                 .map(Backup::recoverableFrom)
                 .max(Comparator.naturalOrder())
                 .orElse(now);

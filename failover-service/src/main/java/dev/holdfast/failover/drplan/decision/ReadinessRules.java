@@ -110,7 +110,7 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
     /** Judges the backups of a restore step. {@code until} is the time up to which every commit is archived. */
     public Check backups(Instant now, List<Backup> backups, Optional<Instant> until, List<String> problems) {
         Optional<Instant> newest = backups.stream()
-                .filter(backup -> !backup.isCorrupt())
+                .filter(backup -> !backup.corrupt())
                 .map(Backup::completedAt)
                 .max(Comparator.naturalOrder());
         String reported = problems.isEmpty() ? "" : " Problems: " + String.join("; ", problems);

@@ -416,7 +416,7 @@ final class DirectoryRepository implements Repository {
                 stored.hasDefect(BackupDefect.Kind.INVALID_PAGES)
                         ? stored
                         : stored.withDefect(text.map(Repository::parseDefect))
-                                .withIntegrity(stored.isCorrupt() ? BackupIntegrity.NOT_CHECKED : stored.integrity());
+                                .withIntegrity(stored.corrupt() ? BackupIntegrity.NOT_CHECKED : stored.integrity());
             default -> throw new IllegalArgumentException("Unknown annotation " + name);
         };
         DurableFile.write(file, MAPPER.writeValueAsString(changed));

@@ -1,11 +1,11 @@
 package dev.holdfast.agent.postgres.wal;
 
-import java.util.HashMap;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -110,7 +110,9 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
                 .forEach(fields -> replaced.put(fields[0], Integer.valueOf(fields[1])));
         return comments(content, RESTORE_PREFIX, " at ").stream()
                 .map(fields -> new Timeline.Restore(
-                        Integer.parseInt(fields[0]), Instant.parse(fields[1]), Optional.ofNullable(replaced.get(fields[0]))))
+                        Integer.parseInt(fields[0]),
+                        Instant.parse(fields[1]),
+                        Optional.ofNullable(replaced.get(fields[0]))))
                 .toList();
     }
 
