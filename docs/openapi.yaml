@@ -10280,6 +10280,8 @@ components:
           - "PRIMARY_MISCONFIGURED"
           - "CONNECTIONS_EXHAUSTED"
           - "AUDIT_FAILED"
+          - "AHEAD_OF_PRIMARY"
+          - "SUBSCRIPTIONS_AT_RISK"
           - "DRIFT"
           - "COMMAND_FAILING"
           - "TASK_FAILING"
@@ -11841,6 +11843,15 @@ components:
           type: "integer"
           format: "int32"
           description: "Usage of the file system of the data or the WAL, whichever is fuller. Absent if unknown."
+        positionUnknownFor:
+          type: "string"
+          example: "500ms"
+          description: "Time for which the agent has seen no running server with a known WAL position. Zero if it sees one."
+        subscriptions:
+          type: "array"
+          items:
+            type: "string"
+          description: "Names of the enabled logical replication subscriptions."
         replicationSlots:
           type: "array"
           items:
@@ -12163,6 +12174,7 @@ components:
           - "MISCONFIGURED"
           - "CONNECTIONS_EXHAUSTED"
           - "AUDIT_FAILED"
+          - "AHEAD_OF_PRIMARY"
           - "DRIFT"
           - "STORAGE_STALLED"
           - "COMMAND_FAILING"

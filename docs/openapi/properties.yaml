@@ -927,6 +927,8 @@ NodeConditions:
   logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
   commandFailure: Error of a command that has failed repeatedly. Absent if there is none.
   problems: Problems that the agent currently detects. Each is a readiness condition and fires `NODE_PROBLEM`.
+  positionUnknownFor: Time for which the agent has seen no running server with a known WAL position. Zero if it sees one.
+  subscriptions: Names of the enabled logical replication subscriptions.
   confirmed: Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary.
 
 NodeDeclaration:

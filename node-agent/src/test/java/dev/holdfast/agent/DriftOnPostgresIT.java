@@ -327,6 +327,96 @@ class DriftOnPostgresIT {
     }
 
     @Test
+    void restartedStandbyKeepsItsWalFromARolledBackPrimaryThatHasOvertakenIt() throws Exception {
+        rollBackPrimaryWhileStandbyIsDown();
+
+        standby.start();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> standby.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY)
+                        && standby.report().position().isPresent());
+        assertThat(send(standby, 1, 7, primary.followAction()).detail()).contains("ahead of the primary");
+        assertThat(standby.sql("SHOW primary_conninfo")).isEmpty();
+
+        // The former primary has WAL before the fork that the new one lacks, which pg_rewind would not undo.
+        primary.execute(2, 8, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
+        standby.execute(2, 8, new CommandAction.Detach());
+        standby.execute(2, 9, new CommandAction.Promote(SyncQuorum.NONE));
+        assertThat(primary.execute(2, 10, standby.followAction()).detail()).startsWith("cloned");
+        for (AgentUnderTest node : List.of(primary, standby)) {
+            assertThat(node.sql("SELECT count(*) FROM orders")).isEqualTo("101");
+            assertThat(node.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
+                    .isFalse();
+        }
+    }
+
+    private void rollBackPrimaryWhileStandbyIsDown() throws Exception {
+        Path snapshot = tempDirectory.resolve("snapshot");
+        crashPrimary();
+        assertThat(new ProcessBuilder("cp", "-a", primary.data().toString(), snapshot.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        primary.execute(1, 3, resumeAtStandbysPosition());
+        primary.sql("INSERT INTO orders SELECT generate_series(1, 100)");
+        crashStandbyWithItsAgent();
+        crashPrimary();
+        Files.move(primary.data(), tempDirectory.resolve("replaced"));
+        Files.move(snapshot, primary.data());
+        send(primary, 1, 4, new CommandAction.Resume());
+        primary.sql("SET synchronous_commit = local; INSERT INTO orders SELECT generate_series(1, 5000)");
+    }
+
+    private void crashStandbyWithItsAgent() throws Exception {
+        standby.stopAgent();
+        ProcessHandle postmaster = ProcessHandle.of(standby.postmaster()).orElseThrow();
+        standby.signal("QUIT");
+        await().until(() -> !postmaster.isAlive());
+    }
+
+    @Test
+    void standbyThatStartedWithoutItsPrimaryConnectsWithoutACommand() throws Exception {
+        crashStandbyWithItsAgent();
+        crashPrimary();
+        standby.start();
+        await().until(() -> standby.report().position().isPresent());
+        assertThat(standby.sql("SHOW primary_conninfo")).isEmpty();
+
+        send(primary, 1, 3, resumeAtStandbysPosition());
+
+        await().until(() -> standby.report().upstream().isPresent());
+    }
+
+    @Test
+    void standbyThatRanAsAPrimaryIsNoEvidenceAgainstThePrimary() throws Exception {
+        PostgresEngine engine = standby.bean(PostgresEngine.class);
+        crashStandbyWithItsAgent();
+        Files.delete(standby.data().resolve("standby.signal"));
+        engine.localServer().start();
+        standby.sql("SET synchronous_commit = local; INSERT INTO orders VALUES (1)");
+        primary.sql("SET synchronous_commit = local; INSERT INTO orders SELECT generate_series(1, 5000)");
+        standby.start();
+
+        assertThat(send(standby, 1, 3, primary.followAction()).detail()).contains("last ran as a primary");
+        assertThat(standby.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
+                .isFalse();
+    }
+
+    @Test
+    void reportsSubscriptionsAndTheirCommitSetting() throws Exception {
+        primary.sql(
+                "CREATE SUBSCRIPTION feed CONNECTION 'host=127.0.0.1 port=1' PUBLICATION news WITH (connect = false)");
+        primary.sql("ALTER SUBSCRIPTION feed ENABLE");
+        assertThat(awaitDrift(primary, "off for subscription feed").weakensDurability())
+                .isTrue();
+
+        primary.sql("ALTER SUBSCRIPTION feed SET (synchronous_commit = on)");
+        await().until(() -> !awaitDrift(primary, "off for subscription feed").ongoing());
+        for (AgentUnderTest node : List.of(primary, standby)) {
+            assertThat(node.report().exposure().conditions().subscriptions()).containsExactly("feed");
+        }
+    }
+
+    @Test
     void promotesAStandbyWhoseReplayWaitsForALock() throws Exception {
         promoteDuringConflict("ALTER TABLE orders ADD note text");
     }

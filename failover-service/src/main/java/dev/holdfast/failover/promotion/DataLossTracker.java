@@ -66,11 +66,14 @@ final class DataLossTracker {
                 || report.flatMap(status -> status.maintenance().clonedBy())
                         .filter(token -> token.epoch() >= check.epoch())
                         .isPresent();
-        return Optional.of(dataLossEvent(check, replaced, wal));
+        return Optional.of(dataLossEvent(check, replaced, wal, new DriftTracker(conditions).subscriptionRisk()));
     }
 
     private static FailoverEvent dataLossEvent(
-            PendingDataLossCheck check, boolean replaced, Optional<DivergedWal> wal) {
+            PendingDataLossCheck check,
+            boolean replaced,
+            Optional<DivergedWal> wal,
+            Optional<String> subscriptionRisk) {
         String rejoinMethod = wal.flatMap(DivergedWal::rejoinMethod).orElse(replaced ? "cloned" : "resumed streaming");
         Optional<Extent> diverged = wal.flatMap(DivergedWal::extent);
         Map<String, String> evidence = new TreeMap<>();
@@ -104,7 +107,12 @@ final class DataLossTracker {
                         evidence)
                 : new FailoverEvent(
                         EventType.DATA_LOSS_MEASURED,
-                        describeLoss(check.formerPrimary(), replaced, diverged) + retentionNote,
+                        describeLoss(check.formerPrimary(), replaced, diverged)
+                                + retentionNote
+                                + subscriptionRisk
+                                        .filter(_ -> replaced)
+                                        .map(risk -> "; compare the subscribed tables, because " + risk)
+                                        .orElse(""),
                         evidence);
     }
 

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -56,10 +58,10 @@ record DriftTracker(FailoverConditions conditions) {
             }
         }
 
-        if (!causes.isEmpty()) {
-            return withCauses(journaled, causes);
-        }
-        return afterCausesEnded(new DriftStatus(journaled, stored.durabilityRisks(), stored.risksEndAt()), events);
+        Optional<DriftStatus.Rollback> rollback = conditions.rollback();
+        rollback.ifPresent(found -> causes.addFirst(found.describe()));
+        DriftStatus next = stored.withJournaled(journaled).withRollback(rollback);
+        return causes.isEmpty() ? afterCausesEnded(next, events) : withCauses(next, causes);
     }
 
     /** Compares for equality, because an agent's clock can be set back and a restarted agent reports a new list. */
@@ -68,21 +70,22 @@ record DriftTracker(FailoverConditions conditions) {
         return reported.subList(last.map(times::indexOf).orElse(-1) + 1, reported.size());
     }
 
-    /** Returns the stored status, with a further risk if the detached standbys lack WAL that they had confirmed. */
+    /** Returns the stored status, with a further risk if the primary or the detached standbys were rolled back. */
     DriftStatus statusAtPromotion() {
         DriftStatus stored = conditions.record().drift();
-        return new RollbackCheck(conditions)
-                .missingOnStandbys()
-                .map(cause -> withCauses(stored.journaled(), List.of(cause)))
-                .orElse(stored);
+        List<String> causes = Stream.concat(
+                        conditions.rollback().map(DriftStatus.Rollback::describe).stream(),
+                        new RollbackCheck(conditions).missingOnStandbys().stream())
+                .toList();
+        return causes.isEmpty() ? stored : withCauses(stored, causes);
     }
 
-    private DriftStatus withCauses(Map<NodeId, Instant> journaled, List<String> causes) {
-        List<String> risks = Stream.concat(conditions.record().drift().durabilityRisks().stream(), causes.stream())
+    private static DriftStatus withCauses(DriftStatus status, List<String> causes) {
+        List<String> risks = Stream.concat(status.durabilityRisks().stream(), causes.stream())
                 .distinct()
                 .limit(MAX_RISKS)
                 .toList();
-        return new DriftStatus(journaled, risks, Optional.empty());
+        return status.withDurabilityRisks(risks).withRisksEndAt(Optional.empty());
     }
 
     private DriftStatus afterCausesEnded(DriftStatus status, List<FailoverEvent> events) {
@@ -98,14 +101,14 @@ record DriftTracker(FailoverConditions conditions) {
                 .filter(position -> position.timeline() == current.timeline())
                 .orElse(current);
         if (!quorumHasFlushed(end)) {
-            return new DriftStatus(status.journaled(), status.durabilityRisks(), Optional.of(end));
+            return status.withRisksEndAt(Optional.of(end));
         }
         events.add(new FailoverEvent(
                 EventType.DURABILITY_RESTORED,
                 "The synchronous quorum has flushed all WAL written while configuration drift put durability at risk,"
                         + " up to LSN " + end.flushed(),
                 Map.of()));
-        return new DriftStatus(status.journaled(), List.of(), Optional.empty());
+        return status.withDurabilityRisks(List.of()).withRisksEndAt(Optional.empty());
     }
 
     /** Returns whether the primary or a synchronous standby could not be checked, so that it may have drifted. */
@@ -114,6 +117,22 @@ record DriftTracker(FailoverConditions conditions) {
                         Stream.of(conditions.primary()), conditions.primaryState().guaranteed().standbys().stream())
                 .flatMap(node -> conditions.freshReport(node).stream())
                 .anyMatch(report -> report.conditions().has(NodeProblem.Type.AUDIT_FAILED));
+    }
+
+    /**
+     * Returns why the subscriptions of the cluster may lose changes in a failover; empty if it has none. Even with
+     * {@code synchronous_commit = on}, an apply worker confirms a commit whose wait for the standbys was interrupted.
+     */
+    Optional<String> subscriptionRisk() {
+        Set<String> names = new TreeSet<>();
+        Stream.concat(
+                        conditions.latestReport(conditions.primary()).stream(),
+                        conditions.otherNodes().stream().flatMap(node -> conditions.freshReport(node).stream()))
+                .forEach(report -> names.addAll(report.conditions().subscriptions()));
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("subscriptions can confirm changes to their publishers that no standby has: "
+                        + String.join(", ", names));
     }
 
     /** Uses the standbys' own reports, because the primary cannot tell a standby from another server with its name. */

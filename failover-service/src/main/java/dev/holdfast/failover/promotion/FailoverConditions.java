@@ -13,6 +13,7 @@ import dev.holdfast.model.policy.FailoverPolicy.OnCrash;
 import dev.holdfast.model.policy.Site;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.DriftStatus;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
@@ -199,10 +200,16 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return backoffRejection().or(this::flappingRejection).or(this::standbysRejection);
     }
 
-    /** Returns whether the primary's agent reports that its start takes too long or its storage has stalled. */
+    /** Returns the evidence that the primary started with data that was rolled back; empty if there is none. */
+    Optional<DriftStatus.Rollback> rollback() {
+        return new RollbackCheck(this).detectedRollback();
+    }
+
+    /** Returns whether agents report that the primary starts too slowly, has stalled storage or was rolled back. */
     boolean isPrimaryStuck() {
         return new PrimaryDowntime(this).exceedsStartTimeout()
-                || writesStalledFor(primary()).isPresent();
+                || writesStalledFor(primary()).isPresent()
+                || rollback().isPresent();
     }
 
     /** Returns how long the node's storage has completed no write; empty if it works or the node is unreachable. */
@@ -225,6 +232,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     boolean isPrimaryServing() {
         return !usesFenceHook()
                 && writesStalledFor(primary()).isEmpty()
+                && rollback().isEmpty()
                 && latestReport(primary())
                         .filter(report -> isResponsive(report) && report.isPrimary() && isInCurrentEpoch(report))
                         .filter(report ->
@@ -296,6 +304,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 && snapshot.verdict() == HealthStatus.HEALTHY
                 && !isPrimaryDisconnected()
                 && writesStalledFor(primary()).isEmpty()
+                && rollback().isEmpty()
                 && freshReport(primary()).filter(AgentReport::isPrimary).isPresent();
     }
 
@@ -520,6 +529,10 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
 
     /** Returns why the reachable standbys cannot support a failover. */
     Optional<Rejection> standbysRejection() {
+        Optional<Rejection> conflict = new RollbackCheck(this).conflictingHistoriesRejection();
+        if (conflict.isPresent()) {
+            return conflict;
+        }
         if (!primaryState().confirmed()
                 && freshReport(primary()).filter(AgentReport::canBeDetached).isPresent()) {
             return Optional.empty();
@@ -609,6 +622,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      */
     Optional<WalPosition> primaryFinalPosition() {
         return latestReport(primary())
+                .filter(_ -> rollback().isEmpty())
                 .filter(this::isInCurrentEpoch)
                 .filter(report -> (!primaryState().confirmed() && isDetached(report))
                         || (report.postgres() == Postgres.FENCED && report.wal().stoppedCleanly()))

@@ -83,6 +83,7 @@ public final class FailoverDecider {
                     .withoutRequest();
         }
         conditions = NodeMaintenancePlanner.applyRequest(conditions, events);
+        conditions = new RollbackCheck(conditions).withRollbackRecorded();
         // These requests come with only the reports that they need, and may replace the node that the verdict is about.
         boolean onlyRequest = conditions
                 .snapshot()
@@ -442,6 +443,13 @@ public final class FailoverDecider {
         List<String> risks = after.record().drift().durabilityRisks();
         if (!risks.isEmpty()) {
             return "unknown, because durability was weakened: " + String.join("; ", risks);
+        }
+        Optional<String> subscriptions = new DriftTracker(before).subscriptionRisk();
+        if (subscriptions.isPresent()
+                && !before.reliesOnLease()
+                && transition.guard() == FailoverGuard.CANDIDATE_PROVEN) {
+            return "no write that was acknowledged to a client; unknown for subscribed tables, because "
+                    + subscriptions.get();
         }
         OptionalLong lag = new CandidateSelector(before).lagBytes(after.primary());
         return lag.isPresent()

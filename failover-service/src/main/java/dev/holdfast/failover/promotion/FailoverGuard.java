@@ -42,11 +42,11 @@ enum FailoverGuard {
             conditions -> conditions.hasPoolerPauseResult(false)),
     PRIMARY_SUSPECT(
             "the primary is UNHEALTHY or disconnected, has crashed with onCrash FAIL_OVER, has exceeded its start "
-                    + "timeout or has stalled storage, and no requested restart is in progress",
+                    + "timeout, has stalled storage or was rolled back, and no requested restart is in progress",
             FailoverConditions::isPrimarySuspect),
     PRIMARY_LOST(
             "the primary is UNHEALTHY, has crashed with onCrash FAIL_OVER, has exceeded its start "
-                    + "timeout or has stalled storage, and its agent does not report it as serving",
+                    + "timeout, has stalled storage or was rolled back, and its agent does not report it as serving",
             FailoverConditions::isPrimaryLost),
     HEALTHY_AND_NO_ACTIVE_FAILOVER(
             "the primary is HEALTHY and accepts writes, and no failover is unfinished",

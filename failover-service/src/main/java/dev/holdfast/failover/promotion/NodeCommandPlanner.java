@@ -25,6 +25,9 @@ record NodeCommandPlanner(FailoverConditions conditions) {
         if (conditions.staleRecordRejection().isPresent()) {
             return commands;
         }
+        if (conditions.rollback().isPresent() && !conditions.isFenced(conditions.primary())) {
+            commands.add(new NodeCommand.Fence(conditions.primary(), fencingToken(), ShutdownMode.IMMEDIATE));
+        }
         switch (conditions.record().phase()) {
             case FENCING -> addFencingCommands(commands);
             case PROMOTING -> addPromotionCommands(commands);
@@ -186,6 +189,9 @@ record NodeCommandPlanner(FailoverConditions conditions) {
     }
 
     private void addSteadyStateCommands(List<NodeCommand> commands) {
+        if (conditions.rollback().isPresent()) {
+            return;
+        }
         Optional<AgentReport> primary = conditions.freshReport(conditions.primary());
         primary.ifPresent(report -> addPrimaryCommands(commands, report));
         new ParameterRollout(conditions).nextCommand().ifPresent(commands::add);

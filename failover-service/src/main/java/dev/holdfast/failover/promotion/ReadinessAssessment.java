@@ -36,6 +36,9 @@ record ReadinessAssessment(FailoverConditions conditions) {
         conditions.snapshot().members().forEach(member -> findings.addAll(nodeConditions(member.id())));
         lostSlotConditions(Optional.empty()).forEach(findings::add);
         new SlotTracker(conditions).lossCondition().ifPresent(findings::add);
+        new DriftTracker(conditions)
+                .subscriptionRisk()
+                .ifPresent(risk -> findings.add(clusterCondition(ConditionType.SUBSCRIPTIONS_AT_RISK, "The " + risk)));
         addFailureDomainWarnings(findings);
         findings.sort(Comparator.comparing(Condition::type));
 
@@ -150,6 +153,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
             }
             case CONNECTIONS_EXHAUSTED -> ConditionType.CONNECTIONS_EXHAUSTED;
             case AUDIT_FAILED -> ConditionType.AUDIT_FAILED;
+            case AHEAD_OF_PRIMARY -> ConditionType.AHEAD_OF_PRIMARY;
             case DRIFT -> ConditionType.DRIFT;
             case STORAGE_STALLED -> ConditionType.STORAGE_STALLED;
             case COMMAND_FAILING ->
@@ -223,6 +227,8 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 && !conditions.primaryState().guaranteed().guaranteesNothing()
                 && conditions.record().drift().durabilityRisks().isEmpty()
                 && !new DriftTracker(conditions).isAuditIncomplete()
+                && new DriftTracker(conditions).subscriptionRisk().isEmpty()
+                && conditions.rollback().isEmpty()
                 && conditions.staleRecordRejection().isEmpty();
         return proven ? DataLoss.NONE : DataLoss.UNKNOWN;
     }

@@ -2,50 +2,128 @@ package dev.holdfast.failover.promotion;
 
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.DriftStatus.Rollback;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Keeps a primary from starting on a data directory that was rolled back, for example to a disk snapshot.
+ * Keeps a primary from running on a data directory that was rolled back, for example to a disk snapshot.
  *
  * <p>A primary sends only WAL that it has flushed, so no standby can be ahead of it on its own timeline. This must be
  * checked before the primary starts: a standby that is ahead within the same WAL segment would connect and overwrite
- * its own copy of that segment.
+ * its own copy of that segment. A standby that was not running then makes the comparison itself before it connects.
  */
 record RollbackCheck(FailoverConditions conditions) {
 
+    /** Multiplies the start timeout for a standby in recovery, without which the primary could not admit clients. */
+    private static final int RECOVERY_TIMEOUT_FACTOR = 10;
+
     /**
-     * Returns whether the primary must stay down until more standbys have reported their WAL positions. It could not
-     * admit clients without them anyway.
+     * Returns whether the primary must stay down until more standbys have reported their WAL positions. It waits for
+     * every standby that is starting, because any of them may be the only one that is ahead. It waits for an unreachable
+     * standby only if it could not admit clients without it.
      */
     boolean mustWait() {
-        List<Optional<AgentReport>> possible = standbys().stream()
-                .map(conditions::freshReport)
-                .filter(report -> report.map(this::mayReportPosition).orElse(true))
+        if (conditions.isDeclaredAsync()) {
+            return false;
+        }
+        List<AgentReport> reports = standbys().stream()
+                .flatMap(node -> conditions.freshReport(node).stream())
                 .toList();
-        long known = possible.stream()
-                .flatMap(Optional::stream)
+        long known = reports.stream()
                 .filter(report -> report.postgres() == AgentReport.Postgres.RUNNING)
                 .count();
-        return !conditions.isDeclaredAsync()
-                && known < Math.min(conditions.primaryState().guaranteed().required(), possible.size());
+        boolean lacksQuorum = known < conditions.primaryState().guaranteed().required();
+        // After a canceled switchover, the primary stopped on command, and writes should resume at once.
+        boolean wasFenced = conditions
+                .latestReport(conditions.primary())
+                .filter(report -> report.postgres() == AgentReport.Postgres.FENCED)
+                .isPresent();
+        return lacksQuorum
+                ? reports.size() < standbys().size() || reports.stream().anyMatch(report -> isStarting(report, true))
+                : !wasFenced && reports.stream().anyMatch(report -> isStarting(report, false));
+    }
+
+    /** The wait is limited, because a standby may need the primary first, for example to finish a rewind. */
+    private boolean isStarting(AgentReport report, boolean isNeeded) {
+        Duration start = conditions.policy().timing().start();
+        Duration limit = switch (report.postgres()) {
+            case RUNNING, ABSENT, FENCED -> Duration.ZERO;
+            case STOPPED, CRASHED -> start;
+            case STARTING, UP -> isNeeded ? start.multipliedBy(RECOVERY_TIMEOUT_FACTOR) : start;
+        };
+        return report.conditions().positionUnknownFor().compareTo(limit) < 0;
     }
 
     /**
-     * A standby whose agent has just started gets time to start its server. Any other standby that is not running may
-     * need the primary first, for example to finish a rewind, so waiting for it could deadlock.
+     * Returns the stored and the reported evidence that the primary started although it was rolled back. Only a
+     * synchronous standby counts, because any other node may have joined with data from elsewhere.
      */
-    private boolean mayReportPosition(AgentReport report) {
-        return switch (report.postgres()) {
-            case RUNNING -> true;
-            case ABSENT, FENCED -> false;
-            case STOPPED, CRASHED, STARTING, UP ->
-                report.clock().reading().compareTo(conditions.policy().timing().start()) < 0;
-        };
+    Optional<Rollback> detectedRollback() {
+        NodeId primary = conditions.primary();
+        Optional<Rollback> stored = conditions
+                .record()
+                .drift()
+                .rollback()
+                .filter(known -> known.primary().equals(primary));
+        Set<NodeId> ahead = new HashSet<>(stored.map(Rollback::ahead).orElse(Set.of()));
+        standbys().stream().filter(this::reportsBeingAhead).forEach(ahead::add);
+        ahead.retainAll(conditions.otherNodes());
+        ahead.removeAll(conditions.record().pendingReinit());
+        if (ahead.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<NodeId> followers = new HashSet<>(stored.map(Rollback::followers).orElse(Set.of()));
+        conditions.otherNodes().stream().filter(conditions::isFollowingPrimary).forEach(followers::add);
+        conditions
+                .freshReport(primary)
+                .flatMap(AgentReport::sender)
+                .ifPresent(sender -> followers.addAll(sender.flushed().keySet()));
+        followers.retainAll(conditions.otherNodes());
+        followers.removeAll(ahead);
+        return Optional.of(new Rollback(primary, ahead, followers));
+    }
+
+    /** Stores the evidence before a transition starts a new epoch, in which the standbys' reports no longer count. */
+    FailoverConditions withRollbackRecorded() {
+        PrimaryRecord record = conditions.record();
+        return conditions.staleRecordRejection().isPresent()
+                ? conditions
+                : conditions.with(record.with(record.drift().withRollback(detectedRollback())));
+    }
+
+    /** Until a standby is repointed in this epoch, it may have compared itself with an earlier primary. */
+    private boolean reportsBeingAhead(NodeId node) {
+        return conditions
+                .freshReportInEpoch(node)
+                .filter(report -> report.conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY)
+                        && report.isConsistentStandby()
+                        && report.upstream().isEmpty()
+                        && report.position().timeline()
+                                == conditions.primaryState().timeline())
+                .isPresent();
+    }
+
+    /** Returns why an operator must choose the new primary: two histories may each have acknowledged writes. */
+    Optional<Rejection> conflictingHistoriesRejection() {
+        return detectedRollback()
+                .filter(rollback -> !rollback.followers().isEmpty() && !conditions.isDataLossAllowed())
+                .map(rollback -> new Rejection(
+                        Rejection.Code.FORKED_TIMELINE,
+                        rollback.describe() + ", while " + new TreeSet<>(rollback.followers())
+                                + " may have acknowledged its later writes; fail over with allowDataLoss to the node"
+                                + " whose writes to keep"));
     }
 
     /** Returns the highest position that a synchronous standby has flushed on the primary's timeline, if any. */

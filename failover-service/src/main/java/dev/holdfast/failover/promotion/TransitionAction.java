@@ -8,6 +8,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.DriftStatus;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
@@ -105,6 +106,10 @@ enum TransitionAction {
     }
 
     private static String describeCause(FailoverConditions conditions) {
+        Optional<DriftStatus.Rollback> rollback = conditions.rollback();
+        if (rollback.isPresent()) {
+            return rollback.get().describe();
+        }
         Optional<Duration> stalled = conditions.writesStalledFor(conditions.primary());
         if (stalled.isPresent()) {
             return "the storage of " + conditions.primary() + " has completed no write for "
@@ -182,7 +187,11 @@ enum TransitionAction {
                 .isPresent();
         boolean lossless = proven.isPresent()
                 && !conditions.reliesOnLease()
-                && (hasAllWal || record.drift().durabilityRisks().isEmpty());
+                && (hasAllWal
+                        || (record.drift().durabilityRisks().isEmpty()
+                                && new DriftTracker(conditions)
+                                        .subscriptionRisk()
+                                        .isEmpty()));
         return next.with(DataLossTracker.withPendingCheck(next.record(), primaryState.primary(), lossless));
     }
 

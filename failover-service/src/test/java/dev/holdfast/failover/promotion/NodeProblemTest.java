@@ -71,6 +71,23 @@ class NodeProblemTest {
         assertThat(scenario.decide().record().drift().durabilityRisks()).isEmpty();
     }
 
+    @Test
+    void qualifiesReadinessAndFailoverOfClusterWithSubscriptions() {
+        NodeConditions subscribed = NodeConditions.NONE.withSubscriptions(List.of("feed"));
+        scenario.withNodeConditions(subscribed, () -> scenario.reportPrimary(A, 1, 100, ANY_1));
+        assertThat(scenario.readiness().status()).isEqualTo(Status.AT_RISK);
+        assertThat(scenario.readiness().dataLoss()).isEqualTo(DataLoss.UNKNOWN);
+
+        // A controller that took over has no report from the primary.
+        scenario.failPrimary().reports.remove(A);
+        scenario.decide();
+        scenario.withNodeConditions(subscribed, () -> scenario.reportDetached(B, 1, 100));
+        scenario.reportDetached(FailoverScenario.C, 1, 100);
+        assertThat(scenario.decide().events())
+                .anyMatch(event ->
+                        event.evidence().getOrDefault("dataLossSummary", "").endsWith("no standby has: feed"));
+    }
+
     private static NodeConditions problem(NodeProblem.Type type) {
         return NodeConditions.NONE.withProblems(List.of(new NodeProblem(type, "has a fault")));
     }

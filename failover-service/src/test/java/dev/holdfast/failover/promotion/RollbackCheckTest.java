@@ -5,12 +5,24 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.policy.FailoverPolicy.OnCrash;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeProblem;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.Rejection;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,9 +76,11 @@ class RollbackCheckTest {
 
     @Test
     void doesNotWaitForeverForAStandbyThatCannotStart() {
-        failoverScenario.uptime = failoverScenario.policy.timing().start();
         failoverScenario.reportStopped(C, Role.STANDBY, Postgres.FENCED, false, 0, 0);
-        failoverScenario.reportStopped(B, Role.STANDBY, Postgres.STARTING, false, 0, 0);
+        reportDownFor(B, Postgres.STARTING, 9);
+        assertThat(resumeCommands()).isEmpty();
+
+        reportDownFor(B, Postgres.STARTING, 10);
 
         assertThat(resumeCommands()).containsExactly(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }
@@ -76,5 +90,112 @@ class RollbackCheckTest {
         failoverScenario.members.removeIf(member -> !member.id().equals(A));
 
         assertThat(resumeCommands()).containsExactly(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
+    }
+
+    @Test
+    void waitsForEveryStartingStandbyWhateverTheAgeOfItsAgent() {
+        failoverScenario.uptime = Duration.ofDays(1);
+        reportDownFor(B, Postgres.CRASHED, 0);
+        reportDownFor(C, Postgres.STARTING, 0);
+        assertThat(resumeCommands()).isEmpty();
+
+        failoverScenario.reportDisconnected(B, 1, 150);
+        assertThat(resumeCommands()).as("c may be the only one that is ahead").isEmpty();
+
+        reportDownFor(C, Postgres.STARTING, 1);
+        assertThat(resumeCommands()).containsExactly(failoverScenario.resumeCommand(150));
+    }
+
+    @Test
+    void fencesAndReplacesPrimaryThatAStandbyIsAheadOf() {
+        reportRunningWithoutStandbys();
+        reportAhead(B);
+        failoverScenario.reportDisconnected(C, 1, 150);
+        assertThat(failoverScenario.readiness().dataLoss()).isEqualTo(DataLoss.UNKNOWN);
+
+        assertThat(failoverScenario.decide().commands()).anyMatch(RollbackCheckTest::fencesA);
+        assertThat(failoverScenario.record.activeFailover().orElseThrow().cause())
+                .isEqualTo("a was rolled back, and lacks WAL that it had sent to [b]");
+
+        // The final position of a primary that was rolled back proves nothing.
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 100);
+        failoverScenario.reportDetached(C, 1, 150);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+
+        failoverScenario.reportDetached(B, 1, 170);
+        assertThat(failoverScenario.decide().events())
+                .anyMatch(event ->
+                        event.evidence().getOrDefault("dataLossSummary", "").contains("a was rolled back"));
+        assertThat(failoverScenario.record.primaryState().primary()).isEqualTo(B);
+        assertThat(failoverScenario.record.drift().rollback()).isEmpty();
+    }
+
+    @Test
+    void keepsRolledBackPrimaryFencedWhileFailoverIsPausedAndEvidenceIsUnreachable() {
+        failoverScenario.paused = true;
+        reportRunningWithoutStandbys();
+        reportAhead(B);
+        assertThat(failoverScenario.decide().commands()).anyMatch(RollbackCheckTest::fencesA);
+
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.markUnreachable(B);
+        failoverScenario.reportDisconnected(C, 1, 50);
+        assertThat(resumeCommands()).isEmpty();
+
+        failoverScenario.members.removeIf(member -> member.id().equals(B));
+        assertThat(resumeCommands()).hasSize(1);
+    }
+
+    @Test
+    void leavesTheChoiceToAnOperatorIfBothHistoriesMayHaveAcknowledgedWrites() {
+        failoverScenario.reportPrimary(A, 1, 200, FailoverScenario.ANY_1);
+        failoverScenario.reportFollowing(C, A, 1, 200);
+        reportAhead(B);
+        assertThat(failoverScenario.decide().commands()).anyMatch(RollbackCheckTest::fencesA);
+
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportDisconnected(C, 1, 200);
+        failoverScenario.advanceClock(Duration.ofSeconds(2));
+        assertThat(failoverScenario.decide().blockedReason().map(Rejection::code))
+                .contains(Rejection.Code.FORKED_TIMELINE);
+
+        failoverScenario.request =
+                Optional.of(new OperatorRequest.Failover(1, "alice", Optional.of(B), true, "keep b"));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    }
+
+    @Test
+    void keepsPrimaryIfTheNodeThatIsAheadWasNeverASynchronousStandby() {
+        NodeId joining = new NodeId("d");
+        failoverScenario.members.add(FailoverScenario.member(joining));
+        failoverScenario.reportPrimary(A, 1, 100, FailoverScenario.ANY_1);
+        failoverScenario.reportFollowing(B, A, 1, 100);
+        failoverScenario.reportFollowing(C, A, 1, 100);
+        reportAhead(joining);
+
+        assertThat(failoverScenario.decide().commands()).noneMatch(RollbackCheckTest::fencesA);
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.STEADY);
+    }
+
+    private static boolean fencesA(NodeCommand command) {
+        return command instanceof NodeCommand.Fence fence && fence.node().equals(A);
+    }
+
+    private void reportRunningWithoutStandbys() {
+        failoverScenario.reportPrimary(A, 1, 100, new AgentReport.Sender(FailoverScenario.ANY_1, Lsn.ZERO, Map.of()));
+    }
+
+    private void reportAhead(NodeId node) {
+        failoverScenario.withNodeConditions(
+                NodeConditions.NONE.withProblems(
+                        List.of(new NodeProblem(NodeProblem.Type.AHEAD_OF_PRIMARY, "is ahead"))),
+                () -> failoverScenario.reportDisconnected(node, 1, 170));
+    }
+
+    private void reportDownFor(NodeId node, Postgres state, int startTimeouts) {
+        Duration time = failoverScenario.policy.timing().start().multipliedBy(startTimeouts);
+        failoverScenario.withNodeConditions(
+                NodeConditions.NONE.withPositionUnknownFor(time),
+                () -> failoverScenario.reportStopped(node, Role.STANDBY, state, false, 0, 0));
     }
 }

@@ -189,7 +189,11 @@ public final class CommandExecutor {
                 action.run(record);
                 problems.clear(description);
             } catch (PostgresException e) {
-                problems.recordFailure(description, String.valueOf(e.getMessage()));
+                if (Thread.currentThread().isInterrupted()) {
+                    log.info("Canceled background action: {}: {}", description, e.getMessage());
+                } else {
+                    problems.recordFailure(description, String.valueOf(e.getMessage()));
+                }
             }
             return TaskResult.of(CommandOutcome.DONE, description);
         });

@@ -29,6 +29,7 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.Promotable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -140,6 +141,8 @@ final class ReportBuilder {
                 problems(observed),
                 confirmed,
                 engine.diskUsedPercent(),
+                supervisor.positionUnknownFor().truncatedTo(ChronoUnit.MILLIS),
+                engine.subscriptions(),
                 observed.map(ServerObservation::replicationSlots));
     }
 

@@ -45,6 +45,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     private final Object statusChange = new Object();
     private volatile NodeStatus status;
     private volatile Optional<Lsn> lastKnownLsn = Optional.empty();
+    private volatile OptionalLong positionUnknownSince = OptionalLong.empty();
     private OptionalLong lastAttempt = OptionalLong.empty();
     private Optional<RoleMarker> roleMarker = Optional.empty();
 
@@ -99,6 +100,12 @@ public final class PostgresSupervisor implements AutoCloseable {
         return lastKnownLsn;
     }
 
+    /** Returns for how long this agent has seen no running server with a known WAL position; zero if it sees one. */
+    public Duration positionUnknownFor() {
+        OptionalLong since = positionUnknownSince;
+        return since.isPresent() ? Duration.ofNanos(nanoClock.getAsLong() - since.getAsLong()) : Duration.ZERO;
+    }
+
     /** Observes the server once and acts on the result. Failures are retried by the next call. */
     public void reconcile() {
         pauseDetector.check();
@@ -110,12 +117,17 @@ public final class PostgresSupervisor implements AutoCloseable {
             StandbyReplies replies = observed.map(
                             now -> status.replies().withReplies(replyTimes(now), nanoClock.getAsLong()))
                     .orElse(status.replies());
+            if (observed.filter(ServerObservation::endKnown).isPresent()) {
+                positionUnknownSince = OptionalLong.empty();
+            } else if (positionUnknownSince.isEmpty()) {
+                positionUnknownSince = OptionalLong.of(nanoClock.getAsLong());
+            }
             lastKnownLsn = observed.flatMap(ServerObservation::lastKnownLsn).or(() -> lastKnownLsn);
             synchronized (statusChange) {
                 status = status(record, idle, running, observed, replies);
                 statusChange.notifyAll();
             }
-            repair(record, idle, running);
+            repair(record, idle, running, observed);
             checkIsolation(record, idle, observed, replies);
             engine.problems().clear(TASK);
         } catch (PostgresException e) {
@@ -169,7 +181,8 @@ public final class PostgresSupervisor implements AutoCloseable {
         return new NodeStatus(nanoClock.getAsLong(), state, detail, observed, replies);
     }
 
-    private void repair(AgentRecord record, boolean idle, boolean running) throws PostgresException {
+    private void repair(AgentRecord record, boolean idle, boolean running, Optional<ServerObservation> observed)
+            throws PostgresException {
         long now = nanoClock.getAsLong();
         boolean backoffElapsed = lastAttempt.isEmpty()
                 || now - lastAttempt.getAsLong() >= timings.retryInterval().toNanos();
@@ -180,6 +193,7 @@ public final class PostgresSupervisor implements AutoCloseable {
                 record.assignment().map(RoleAssignment::role),
                 fenced ? status.state() != PostgresState.FENCED : running,
                 engine.isMarkedAsStandby(),
+                idle && running && record.upstreamAddress().isPresent() && engine.lacksUpstream(observed),
                 backoffElapsed));
         boolean started = switch (step) {
             case NOTHING -> false;
@@ -188,6 +202,13 @@ public final class PostgresSupervisor implements AutoCloseable {
                 executor.runIfIdle(
                         "start the standby",
                         current -> engine.restoreStandby(current.upstreamAddress(), current.accepted()));
+            case CONNECT_STANDBY ->
+                executor.runIfIdle("connect the standby to its upstream", current -> {
+                    // A command may have completed since the record was read.
+                    if (current.equals(record)) {
+                        engine.connectStandby(current.upstreamAddress().orElseThrow());
+                    }
+                });
             case MARK_AS_STANDBY -> {
                 // Only when idle, because a command may be about to start it as a primary.
                 executor.runIfIdle("mark the stopped server as a standby", current -> engine.markAsStandby());

@@ -15,6 +15,8 @@ final class RepairDecider {
         STOP,
         /** Start a stopped standby. */
         START_STANDBY,
+        /** Connect a running standby to its assigned upstream. */
+        CONNECT_STANDBY,
         /** Mark a stopped primary, so that it becomes a standby if it is started externally. */
         MARK_AS_STANDBY
     }
@@ -25,6 +27,7 @@ final class RepairDecider {
      * @param idle whether no task is running
      * @param role the assigned role; empty if there is none
      * @param running for a fenced server, whether any of its processes remains
+     * @param lacksUpstream whether a running standby is not configured for the upstream that it was assigned
      * @param backoffElapsed whether the retry interval has elapsed since the last attempt
      */
     record Input(
@@ -33,6 +36,7 @@ final class RepairDecider {
             Optional<PostgresRole> role,
             boolean running,
             boolean markedAsStandby,
+            boolean lacksUpstream,
             boolean backoffElapsed) {}
 
     static Step decide(Input input) {
@@ -41,6 +45,9 @@ final class RepairDecider {
         }
         if (input.fenced()) {
             return input.running() && input.backoffElapsed() ? Step.STOP : Step.NOTHING;
+        }
+        if (input.running() && input.lacksUpstream() && input.backoffElapsed()) {
+            return Step.CONNECT_STANDBY;
         }
         if (input.running() || input.role().isEmpty()) {
             return Step.NOTHING;

@@ -16,35 +16,43 @@ class RepairDeciderTest {
 
     @Test
     void startsStoppedStandby() {
-        assertThat(RepairDecider.decide(new Input(true, false, STANDBY, false, true, true)))
+        assertThat(RepairDecider.decide(new Input(true, false, STANDBY, false, true, false, true)))
                 .isEqualTo(Step.START_STANDBY);
-        assertThat(RepairDecider.decide(new Input(true, false, STANDBY, false, true, false)))
+        assertThat(RepairDecider.decide(new Input(true, false, STANDBY, false, true, false, false)))
                 .isEqualTo(Step.NOTHING);
     }
 
     @Test
     void marksStoppedPrimaryAsStandbyInsteadOfStartingIt() {
-        assertThat(RepairDecider.decide(new Input(true, false, PRIMARY, false, false, true)))
+        assertThat(RepairDecider.decide(new Input(true, false, PRIMARY, false, false, false, true)))
                 .isEqualTo(Step.MARK_AS_STANDBY);
-        assertThat(RepairDecider.decide(new Input(true, false, PRIMARY, false, true, true)))
+        assertThat(RepairDecider.decide(new Input(true, false, PRIMARY, false, true, false, true)))
                 .isEqualTo(Step.NOTHING);
     }
 
     @Test
     void keepsFencedServerStopped() {
-        assertThat(RepairDecider.decide(new Input(true, true, STANDBY, false, true, true)))
+        assertThat(RepairDecider.decide(new Input(true, true, STANDBY, false, true, false, true)))
                 .isEqualTo(Step.NOTHING);
-        assertThat(RepairDecider.decide(new Input(true, true, PRIMARY, true, true, true)))
+        assertThat(RepairDecider.decide(new Input(true, true, PRIMARY, true, true, false, true)))
                 .isEqualTo(Step.STOP);
     }
 
     @Test
     void ignoresBusyUnassignedOrRunningServer() {
-        assertThat(RepairDecider.decide(new Input(false, true, PRIMARY, true, false, true)))
+        assertThat(RepairDecider.decide(new Input(false, true, PRIMARY, true, false, false, true)))
                 .isEqualTo(Step.NOTHING);
-        assertThat(RepairDecider.decide(new Input(true, false, Optional.empty(), false, false, true)))
+        assertThat(RepairDecider.decide(new Input(true, false, Optional.empty(), false, false, false, true)))
                 .isEqualTo(Step.NOTHING);
-        assertThat(RepairDecider.decide(new Input(true, false, PRIMARY, true, false, true)))
+        assertThat(RepairDecider.decide(new Input(true, false, PRIMARY, true, false, false, true)))
+                .isEqualTo(Step.NOTHING);
+    }
+
+    @Test
+    void connectsRunningStandbyThatLacksItsUpstream() {
+        assertThat(RepairDecider.decide(new Input(true, false, STANDBY, true, true, true, true)))
+                .isEqualTo(Step.CONNECT_STANDBY);
+        assertThat(RepairDecider.decide(new Input(true, false, STANDBY, true, true, true, false)))
                 .isEqualTo(Step.NOTHING);
     }
 }

@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param problems every problem that the agent currently detects
  * @param confirmed the highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary
  * @param diskUsedPercent how full the file system of the data or of the WAL is, whichever is fuller; empty if unknown
+ * @param positionUnknownFor how long the agent has seen no running server with a known WAL position; zero if it sees one
+ * @param subscriptions names of the enabled logical replication subscriptions, as of the agent's last audit
  * @param replicationSlots the server's slots, ordered by name; empty, and not an empty list, if they could not be read
  */
 @RecordBuilder
@@ -28,6 +30,8 @@ public record NodeConditions(
         List<NodeProblem> problems,
         Optional<WalPosition> confirmed,
         Optional<Integer> diskUsedPercent,
+        Duration positionUnknownFor,
+        List<String> subscriptions,
         Optional<List<ReplicationSlot>> replicationSlots)
         implements NodeConditionsBuilder.With {
 
@@ -39,11 +43,15 @@ public record NodeConditions(
             List.of(),
             Optional.empty(),
             Optional.empty(),
+            Duration.ZERO,
+            List.of(),
             Optional.empty());
 
     public NodeConditions {
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);
         logicalSlots = List.copyOf(requireNonNullElse(logicalSlots, List.of()));
+        positionUnknownFor = requireNonNullElse(positionUnknownFor, Duration.ZERO);
+        subscriptions = List.copyOf(requireNonNullElse(subscriptions, List.of()));
         problems = List.copyOf(requireNonNullElse(problems, List.of()));
         replicationSlots = replicationSlots.map(List::copyOf);
     }

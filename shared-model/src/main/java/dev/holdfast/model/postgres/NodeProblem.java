@@ -23,6 +23,8 @@ public record NodeProblem(Type type, String description) {
         CONNECTIONS_EXHAUSTED,
         /** The agent could not check the settings on which durability depends, so they are unknown. */
         AUDIT_FAILED,
+        /** The standby has WAL that the primary lacks on its own timeline, so the primary may have been rolled back. */
+        AHEAD_OF_PRIMARY,
         /** A {@link Drift} is ongoing. */
         DRIFT,
         /** Storage has completed no write within the write timeout. */

@@ -92,6 +92,31 @@ class ManualChangesSimulationTest {
     }
 
     @Test
+    void replacesRolledBackPrimaryWhoseStandbysRecoverSlowly() {
+        int startedPrimary = 0;
+        for (long seed = 1; seed <= SEEDS / 5; seed++) {
+            SimulationWorld world = run(seed, started -> {
+                started.runUntil(started.now() + 2000);
+                started.nodes.forEach(SimulatedNode::crashMachine);
+                started.invariants.guaranteeVoided = true;
+                started.nodes.getFirst().rollBack(10 + started.random.nextInt(30));
+                // The controller waits for up to ten start timeouts, and then starts the primary.
+                long delay = started.random.nextLong(
+                        15 * started.policy.timing().start().toMillis());
+                for (SimulatedNode node : started.nodes) {
+                    node.standbyRecoveryDelay = delay + started.random.nextInt(2000);
+                    started.scheduler.after(started.random.nextInt(5000), node::boot);
+                }
+                started.runUntil(started.now() + delay);
+            });
+            assertThat(world.invariants.lostWrites).as("seed %d", seed).isZero();
+            assertThat(world.invariants.failovers).as("seed %d", seed).isPositive();
+            startedPrimary += world.trace.text().contains(world.nodes.getFirst().name + " starts as PRIMARY") ? 1 : 0;
+        }
+        assertThat(startedPrimary).as("seeds in which the primary was started").isPositive();
+    }
+
+    @Test
     void neverReportsZeroLossAfterStandbysWereRolledBack() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             SimulationWorld world = run(seed, started -> {

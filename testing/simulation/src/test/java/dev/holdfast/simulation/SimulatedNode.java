@@ -11,6 +11,7 @@ import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState.TimelineStart;
@@ -99,6 +100,12 @@ final class SimulatedNode {
     List<Drift> drift = List.of();
 
     private boolean rolledBack;
+    /** Whether the agent has found WAL that its upstream, a primary on the same timeline, lacks. */
+    private boolean aheadOfPrimary;
+    /** When the server last stopped running, on the machine's clock. */
+    private long stoppedAt;
+    /** The additional time, in milliseconds, that the next start as a standby takes. */
+    long standbyRecoveryDelay;
 
     /** The additional time, in milliseconds, that the next start as primary takes. */
     long recoveryDelay;
@@ -205,9 +212,15 @@ final class SimulatedNode {
                                 Duration.ZERO,
                                 List.of(),
                                 Optional.empty(),
-                                List.of(),
+                                aheadOfPrimary
+                                        ? List.of(new NodeProblem(NodeProblem.Type.AHEAD_OF_PRIMARY, "is ahead"))
+                                        : List.of(),
                                 confirmed(isPrimary),
                                 Optional.empty(),
+                                postgres == Postgres.RUNNING
+                                        ? Duration.ZERO
+                                        : Duration.ofMillis(clock() - Math.max(agentStartedAt, stoppedAt)),
+                                List.of(),
                                 Optional.empty())),
                 new AgentReport.MaintenanceState(
                         Optional.ofNullable(clonedBy),
@@ -474,7 +487,7 @@ final class SimulatedNode {
             runLater(200, () -> copyFrom(source, token, reclone, current));
             return;
         }
-        if (!reclone && rewindFails) {
+        if (!reclone && (rewindFails || conflictsWith(source))) {
             resync(source, token, true);
             return;
         }
@@ -494,6 +507,7 @@ final class SimulatedNode {
         }
         taskUpstream = null;
         cloning = false;
+        aheadOfPrimary = false;
         postgres = Postgres.RUNNING;
         world.trace.log(() -> name + " is a standby of " + source.name + " again, at " + flushed);
     }
@@ -625,7 +639,9 @@ final class SimulatedNode {
     private void start() {
         stopPostgres(Postgres.STARTING);
         world.trace.log(() -> name + " starts as " + role);
-        runLater(100 + world.random.nextInt(150) + (role == Role.PRIMARY ? recoveryDelay : 0), this::finishStartup);
+        runLater(
+                100 + world.random.nextInt(150) + (role == Role.PRIMARY ? recoveryDelay : standbyRecoveryDelay),
+                this::finishStartup);
     }
 
     private void finishStartup() {
@@ -638,6 +654,14 @@ final class SimulatedNode {
         }
         postgres = Postgres.RUNNING;
         stoppedCleanly = false;
+        standbyRecoveryDelay = 0;
+        if (role == Role.PRIMARY && rolledBack) {
+            // The WAL of the start itself can overtake a standby that is slightly ahead.
+            for (int count = world.random.nextInt(30); count > 0; count--) {
+                wal.add(new Row(timeline, false));
+            }
+            flushed = wal.size();
+        }
         if (role == Role.PRIMARY) {
             recoveryDelay = 0;
             commit.start(configuredQuorum, wal.size());
@@ -648,6 +672,9 @@ final class SimulatedNode {
 
     private void stopPostgres(Postgres state) {
         incarnation++;
+        if (postgres == Postgres.RUNNING) {
+            stoppedAt = clock();
+        }
         postgres = state;
         stopping = false;
         promoting = false;
@@ -817,7 +844,21 @@ final class SimulatedNode {
         if (postgres != Postgres.RUNNING || (role != Role.PRIMARY && !canStreamToStandby(from, streamTimeline))) {
             return;
         }
-        if (from > flushed || !isOnHistory(streamTimeline, from)) {
+        boolean conflicts = standby.conflictsWith(this);
+        if (role == Role.PRIMARY && streamTimeline == timeline && (from > flushed || conflicts)) {
+            world.network.send(
+                    name,
+                    standby.name,
+                    () -> standby.runOnAgent(() -> {
+                        standby.aheadOfPrimary |=
+                                standby.upstream == this && standby.incarnation == expectedIncarnation;
+                    }));
+            return;
+        }
+        if (conflicts && role != Role.PRIMARY) {
+            return;
+        }
+        if (conflicts || from > flushed || !isOnHistory(streamTimeline, from)) {
             world.network.send(
                     name,
                     standby.name,
@@ -834,6 +875,18 @@ final class SimulatedNode {
                 name,
                 standby.name,
                 () -> standby.run(() -> standby.receive(this, from, rows, current, starts, expectedIncarnation)));
+    }
+
+    /**
+     * Returns whether the WAL differs although the timeline history shows no fork there. Only modeled after a rollback,
+     * so that the other runs prove that the controller handles reused timeline IDs without this comparison.
+     */
+    private boolean conflictsWith(SimulatedNode source) {
+        int shared = Math.min(wal.size(), source.wal.size());
+        return shared > 0
+                && world.nodes.stream().anyMatch(node -> node.rolledBack)
+                && source.isOnHistory(timeline, shared)
+                && wal.get(shared - 1) != source.wal.get(shared - 1);
     }
 
     /** A standby may stream from a detached standby that is on the same timeline and is not behind it. */
@@ -881,6 +934,7 @@ final class SimulatedNode {
                 || promoting) {
             return;
         }
+        aheadOfPrimary = false;
         receivesFrom = source;
         receivedAt = world.now();
         lastKnownLsn = Optional.of(new Lsn(from + rows.size()));

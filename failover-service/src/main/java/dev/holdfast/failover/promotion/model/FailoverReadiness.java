@@ -81,6 +81,12 @@ public record FailoverReadiness(
         CONNECTIONS_EXHAUSTED(
                 false, "End idle sessions, or raise max_connections. Do not let applications connect as a superuser."),
         AUDIT_FAILED(false, "Fix the error in the reason. Until then, the node's durability settings are unknown."),
+        AHEAD_OF_PRIMARY(
+                false,
+                "Copy the node's data directory. Then fail over to it, or reinitialize it to discard its writes."),
+        SUBSCRIPTIONS_AT_RISK(
+                false,
+                "Set synchronous_commit = on for each subscription, and compare its tables with the publisher after an unplanned failover."),
         DRIFT(false, "Undo the change that the reason names."),
         COMMAND_FAILING(false, "Fix the error in the reason. The command is retried automatically."),
         TASK_FAILING(false, "Fix the error in the reason. The agent retries the task automatically."),

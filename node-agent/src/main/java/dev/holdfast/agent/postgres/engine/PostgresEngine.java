@@ -26,6 +26,7 @@ import dev.holdfast.agent.postgres.replication.DurabilityAudit;
 import dev.holdfast.agent.postgres.replication.FailoverPrerequisites;
 import dev.holdfast.agent.postgres.replication.Promoter;
 import dev.holdfast.agent.postgres.replication.StandbySetup;
+import dev.holdfast.agent.postgres.replication.StandbyStarter;
 import dev.holdfast.agent.postgres.replication.SyncQuorumApplier;
 import dev.holdfast.agent.postgres.replication.WriteVerifier;
 import dev.holdfast.agent.process.UnprivilegedUser;
@@ -77,6 +78,7 @@ public final class PostgresEngine {
     private final DivergedWalTracker divergedWal;
     private final LeftoverWalArchiver walArchiver;
     private final StandbySetup standbySetup;
+    private final StandbyStarter standbyStarter;
     private final SyncQuorumApplier quorumApplier;
     private final Promoter promoter;
     private final GracefulShutdown shutdown;
@@ -104,6 +106,7 @@ public final class PostgresEngine {
         this.stagedRestore = new StagedRestore(local, swap, copier);
         this.standbySetup = new StandbySetup(
                 local, swap, copier, new InPlaceRewind(local, binaries, swap, copier), divergedWal, clock);
+        this.standbyStarter = new StandbyStarter(local);
         this.quorumApplier = new SyncQuorumApplier(
                 local, work -> Thread.ofVirtual().name("sync-quorum").start(work));
         this.promoter = new Promoter(local, quorumApplier, onChange);
@@ -154,6 +157,7 @@ public final class PostgresEngine {
         if (!local.isRunning()) {
             local.parameters().beginChange(parameters);
             local.parameters().completeChange();
+            standbyStarter.forgetComparison();
             promoter.startNewPrimary();
         }
     }
@@ -202,6 +206,7 @@ public final class PostgresEngine {
 
     /** Promotes a detached or prepared standby. The quorum applies from its first commit. */
     public ActionResult promote(SyncQuorum quorum) throws PostgresException, InterruptedException {
+        standbyStarter.forgetComparison();
         return promoter.promote(quorum);
     }
 
@@ -308,13 +313,25 @@ public final class PostgresEngine {
                                 && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()))));
     }
 
-    /** Starts the server as a standby of the upstream, if any. Does not wait until it streams. */
+    /** Starts the server as a standby. It connects to the upstream, if any, once their WAL has been compared. */
     public ActionResult resumeStandby(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
         local.finishStopping();
         local.requireStandby();
-        local.apply(local.standbySettings(upstream), false);
-        local.start();
+        standbyStarter.start(upstream);
         return ActionResult.of("running as a standby");
+    }
+
+    /** Connects a running standby to the upstream, if that is a reachable primary with all of the standby's WAL. */
+    public void connectStandby(Endpoint upstream) throws PostgresException, InterruptedException {
+        standbyStarter.connect(upstream);
+    }
+
+    /** Returns whether the server is a standby without an upstream. The observation is empty if it does not respond. */
+    public boolean lacksUpstream(Optional<ServerObservation> observed) throws PostgresException {
+        return observed.isPresent()
+                ? observed.get().inRecovery()
+                        && observed.get().primaryConninfo().isEmpty()
+                : isMarkedAsStandby() && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()));
     }
 
     /**
@@ -372,8 +389,14 @@ public final class PostgresEngine {
 
     /** Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}. */
     public void auditServer() throws PostgresException {
-        audit.checkFsync();
         prerequisites.check();
+        audit.checkFsync();
+        audit.checkSubscriptions();
+    }
+
+    /** Returns the names of the enabled subscriptions, as of the last {@link #auditServer}. */
+    public List<String> subscriptions() {
+        return audit.subscriptions();
     }
 
     /**

@@ -147,7 +147,18 @@ public final class LocalServer {
         return isRunning() || !PostgresProcesses.list(settings.data()).isEmpty();
     }
 
+    /** Work that is repeated while a server does not accept queries yet. */
+    @FunctionalInterface
+    public interface StartupTask {
+        void run() throws PostgresException, InterruptedException;
+    }
+
     public void start() throws PostgresException, InterruptedException {
+        start(() -> {});
+    }
+
+    /** Starts the server, and repeats the task until it accepts queries. */
+    public void start(StartupTask whileStarting) throws PostgresException, InterruptedException {
         if (unusableData.isSet()) {
             throw new PostgresException(
                     "The data directory is unusable, because a rewind or clone was interrupted. The node must be cloned");
@@ -159,15 +170,16 @@ public final class LocalServer {
         }
         try {
             postmaster.start(binaries);
-            awaitObservation();
+            awaitObservation(whileStarting);
         } catch (PostgresException e) {
-            startWithLastKnownGood(e);
+            startWithLastKnownGood(e, whileStarting);
         }
         parameters.markKnownGood();
     }
 
     /** Retries with the last known good parameters, if the server exited during startup with different ones. */
-    private void startWithLastKnownGood(PostgresException failure) throws PostgresException, InterruptedException {
+    private void startWithLastKnownGood(PostgresException failure, StartupTask whileStarting)
+            throws PostgresException, InterruptedException {
         DeclaredParameters.StoredParameters before = parameters.load();
         if (before.matchesLastKnownGood() || postmaster.isRunning() || lastWritten.isEmpty()) {
             throw failure;
@@ -176,7 +188,7 @@ public final class LocalServer {
         rewriteParameters();
         try {
             postmaster.start(binaries);
-            awaitObservation();
+            awaitObservation(whileStarting);
         } catch (PostgresException e) {
             // The parameters were not the cause.
             parameters.save(before);
@@ -271,6 +283,12 @@ public final class LocalServer {
 
     /** Waits until the server accepts queries. Fails immediately if it exits or is shutting down. */
     public ServerObservation awaitObservation() throws PostgresException, InterruptedException {
+        return awaitObservation(() -> {});
+    }
+
+    /** Like {@link #awaitObservation()}, and runs the task after each query that fails. */
+    public ServerObservation awaitObservation(StartupTask whileStarting)
+            throws PostgresException, InterruptedException {
         List<PostgresException> failures = new ArrayList<>();
         return poller.find(timeouts().start(), () -> {
                     if (!postmaster.isRunning()) {
@@ -285,6 +303,7 @@ public final class LocalServer {
                     } catch (PostgresException e) {
                         failures.clear(); // Only the last failure is reported.
                         failures.add(e);
+                        whileStarting.run();
                         return Optional.empty();
                     }
                 })
@@ -314,6 +333,17 @@ public final class LocalServer {
             throw new PostgresException("primary_conninfo or synchronous_standby_names is overridden after "
                     + ManagedSettings.FILE + " is included, or the configuration has an error; see pg_file_settings");
         }
+    }
+
+    /**
+     * Writes the settings and signals the server to load them, which needs no session. Does not wait for the reload.
+     *
+     * @return false if the server is not running, or cannot handle the signal yet
+     */
+    public boolean applyBySignal(ManagedSettings desired, boolean clientsBlocked)
+            throws PostgresException, InterruptedException {
+        configure(desired, clientsBlocked);
+        return postmaster.reload();
     }
 
     private static boolean isInEffectAfterReload(

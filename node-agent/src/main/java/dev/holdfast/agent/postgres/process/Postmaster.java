@@ -101,6 +101,15 @@ public final class Postmaster {
         }
     }
 
+    /** Signals the server to reload its configuration, and returns whether it has started far enough to handle that. */
+    boolean reload() throws PostgresException, InterruptedException {
+        Optional<ProcessHandle> process = process().filter(_ -> status().isPresent());
+        if (process.isPresent()) {
+            signal("HUP", process.get().pid());
+        }
+        return process.isPresent();
+    }
+
     boolean isRunning() {
         return process().isPresent();
     }

@@ -41,6 +41,12 @@ final class CommitSettingAudit {
                 LEFT JOIN pg_database AS d ON d.oid = setdatabase
             WHERE starts_with(entry, 'synchronous_commit=') AND %s""".formatted(IS_WEAK);
 
+    /** An apply worker ignores all other values, and its own defaults to {@code off}. */
+    private static final String SUBSCRIPTIONS = """
+            SELECT string_agg(value || ' for subscription ' || subname, ', ' ORDER BY subname)
+            FROM pg_subscription CROSS JOIN lower(subsynccommit) AS value
+            WHERE subenabled AND %s""".formatted(IS_WEAK);
+
     /** The second covers a session that was still authenticating when the default was set. */
     private static final String SESSION_STARTED_BETWEEN = """
             SELECT pid FROM pg_stat_activity
@@ -85,6 +91,11 @@ final class CommitSettingAudit {
             record(
                     "Sessions that started while synchronous_commit was %s still use that value. End them",
                     removedButInUse(connection, current));
+            record(
+                    "synchronous_commit is %s, so the publisher discards changes that no standby has."
+                            + " Run ALTER SUBSCRIPTION … SET (synchronous_commit = on)",
+                    new TreeSet<>(PostgresClient.queryValue(connection, SUBSCRIPTIONS).stream()
+                            .toList()));
         } catch (SQLException e) {
             throw new PostgresException("Cannot check synchronous_commit: " + e.getMessage(), e);
         }

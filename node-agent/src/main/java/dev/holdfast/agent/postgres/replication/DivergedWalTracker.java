@@ -58,13 +58,18 @@ public final class DivergedWalTracker {
                 || local.unusableDataMarker().isSet()) {
             return Optional.empty();
         }
+        Optional<Extent> extent = measureExtent(source, primary);
+        record(extent, token);
+        return extent;
+    }
+
+    /** Records that the data is about to be replaced, with an empty extent if its diverged WAL cannot be measured. */
+    void record(Optional<Extent> extent, FencingToken token) throws PostgresException {
         // Discard earlier measurements of data that has not been replaced since.
         List<DivergedWal> wals = new ArrayList<>(recentDivergences());
         wals.removeIf(wal -> wal.retainedDirectory().isEmpty());
-        Optional<Extent> extent = measureExtent(source, primary);
         wals.add(new DivergedWal(token.epoch(), extent, Optional.empty()));
         save(wals.subList(Math.max(0, wals.size() - MAX_ENTRIES), wals.size()));
-        return extent;
     }
 
     /** Returns whether the server, which was not shut down cleanly, may have WAL that the upstream lacks. */

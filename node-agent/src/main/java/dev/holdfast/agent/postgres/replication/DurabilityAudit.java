@@ -24,9 +24,14 @@ public final class DurabilityAudit {
             FROM pg_stat_replication AS r LEFT JOIN pg_replication_slots AS s ON s.active_pid = r.pid
             WHERE r.state IN ('catchup', 'streaming')""";
 
+    /** The catalog is shared by all databases. The limit bounds the report. */
+    private static final String SUBSCRIPTIONS =
+            "SELECT DISTINCT subname FROM pg_subscription WHERE subenabled ORDER BY subname LIMIT 20";
+
     private final LocalServer local;
     private final CommitSettingAudit commitSetting;
     private List<Sender> suspects = List.of();
+    private volatile List<String> subscriptions = List.of();
 
     public DurabilityAudit(LocalServer local) {
         this.local = local;
@@ -54,6 +59,25 @@ public final class DurabilityAudit {
         if (local.queryValue("SHOW fsync").equals(Optional.of("off"))) {
             local.driftLog().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
         }
+    }
+
+    /** Reads the enabled subscriptions. A standby has them too, and knows them after its primary has failed. */
+    public void checkSubscriptions() throws PostgresException {
+        subscriptions = local.withConnection(connection -> {
+            List<String> names = new ArrayList<>();
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery(SUBSCRIPTIONS)) {
+                while (row.next()) {
+                    names.add(row.getString(1));
+                }
+            }
+            return List.copyOf(names);
+        });
+    }
+
+    /** Returns the result of the last successful {@link #checkSubscriptions}. Thread-safe. */
+    public List<String> subscriptions() {
+        return subscriptions;
     }
 
     /** On a primary, records weakened settings, and terminates WAL senders that use the name or the slot of a standby. */

@@ -14,7 +14,6 @@ import dev.holdfast.agent.postgres.process.LogicalSlots;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.process.Postmaster;
 import dev.holdfast.agent.postgres.process.ServerObservation;
-import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.agent.postgres.wal.WalDivergence;
 import dev.holdfast.model.network.Endpoint;
@@ -47,6 +46,8 @@ public final class StandbySetup {
     private final InPlaceRewind inPlace;
     private final DivergedWalTracker divergedWal;
     private final InstantSource clock;
+    private final StandbyStarter starter;
+    private final WalComparison comparison;
 
     public StandbySetup(
             LocalServer local,
@@ -61,6 +62,8 @@ public final class StandbySetup {
         this.inPlace = inPlace;
         this.divergedWal = divergedWal;
         this.clock = clock;
+        this.starter = new StandbyStarter(local);
+        this.comparison = new WalComparison(local);
     }
 
     public ActionResult follow(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
@@ -72,6 +75,12 @@ public final class StandbySetup {
         if (!data.exists()) {
             local.requireNoData();
             return reinitialize(upstream, token);
+        }
+        boolean isStandby =
+                data.hasStandbySignal() && data.readControlFile().state().wasStandby();
+        if (isStandby && !local.isReady() && !local.isStopping()) {
+            // Do not wait for the upstream: a stopped primary is not started until the standbys report their positions.
+            starter.start(Optional.of(upstream));
         }
         stopPrimary();
         boolean canResumeAsStandby =
@@ -101,15 +110,28 @@ public final class StandbySetup {
         }
         local.createSlot(source, SlotName.of(local.settings().node()));
         if (primary.inRecovery()) {
+            requireSameWal(own.orElseThrow(), upstream, source);
             local.apply(local.standbySettings(Optional.of(upstream)), false);
             awaitStreaming(upstream);
             return ActionResult.of("streaming from " + upstream + ", a standby that has all WAL of this node");
         }
-        if (!local.isRunning() && (canResumeAsStandby || !mayHaveDiverged(source, primary))) {
+        if (!local.isRunning() && canResumeAsStandby) {
+            starter.start(Optional.of(upstream));
+        }
+        WalComparison.Result result =
+                local.isRunning() ? compareStandby(source, primary) : compareFormerPrimary(source, primary);
+        if (result == WalComparison.Result.PREFIX && !local.isRunning()) {
             local.configure(local.standbySettings(Optional.of(upstream)), false);
             local.start();
+            result = compareStandby(source, primary);
         }
-        if (local.isRunning() && !hasDiverged(source, primary, local.awaitObservation())) {
+        if (result == WalComparison.Result.CONFLICTING) {
+            local.stop();
+            divergedWal.record(Optional.empty(), token);
+            return cloneInstead(
+                    upstream, source, token, "its WAL differs from the upstream's before their timelines fork");
+        }
+        if (result == WalComparison.Result.PREFIX) {
             local.apply(local.standbySettings(Optional.of(upstream)), false);
             boolean restored = catchUpFromArchive(upstream, source, primary);
             awaitStreaming(upstream);
@@ -340,12 +362,17 @@ public final class StandbySetup {
                 return swapInCopy(upstream, "rewound to " + upstream, clonedBy);
             }
         }
-        log.warn("Cloning {}, because {}", upstream, failure.get());
+        return cloneInstead(upstream, source, token, failure.get());
+    }
+
+    private ActionResult cloneInstead(Endpoint upstream, PostgresClient source, FencingToken token, String reason)
+            throws PostgresException, InterruptedException {
+        log.warn("Cloning {}, because {}", upstream, reason);
         copier.prepareClone(source);
         copier.clone(upstream, source);
         local.parameters()
                 .setStandbyMinimums(source.hotStandbyLimits(local.timeouts().call()));
-        return swapInCopy(upstream, "cloned from " + upstream + ", because " + failure.get(), Optional.of(token));
+        return swapInCopy(upstream, "cloned from " + upstream + ", because " + reason, Optional.of(token));
     }
 
     /** {@code pg_rewind} has replaced the configuration files with the primary's. */
@@ -383,6 +410,7 @@ public final class StandbySetup {
         staging.markCloned(settings.node(), clonedBy);
         local.configure(staging, local.standbySettings(Optional.of(upstream)), false);
         local.stop();
+        starter.forgetComparison();
         copier.preserveWalLink(local.unusableDataMarker());
         Optional<Path> retained = swap.swapIn(clock.instant());
         local.unusableDataMarker().clear();
@@ -428,41 +456,50 @@ public final class StandbySetup {
         LogicalSlots.dropOrphans(local);
     }
 
-    /** Checks a running standby for divergence. */
-    private boolean hasDiverged(PostgresClient source, ServerObservation primary, ServerObservation own)
+    private void requireSameWal(ServerObservation own, Endpoint upstream, PostgresClient source)
             throws PostgresException {
         Lsn end = own.flushed().orElse(Lsn.ZERO);
-        return checkDivergence(source, primary, new WalDivergence.Local(own.timeline(), end, false));
+        if (comparison.differsBefore(end, own.timeline(), source, own.timeline(), own.segmentSize())) {
+            throw new PostgresException("Standby " + upstream + " has different WAL before LSN " + end);
+        }
+        starter.forgetComparison();
+    }
+
+    /** Fails if the standby is ahead of the primary, because a rewind or clone could destroy acknowledged writes. */
+    private WalComparison.Result compareStandby(PostgresClient source, ServerObservation primary)
+            throws PostgresException, InterruptedException {
+        StandbyStarter.Comparison found = starter.compare(source, primary);
+        if (found.ahead().isPresent()) {
+            local.apply(local.standbySettings(Optional.empty()), false);
+            ensureNoReceiver();
+            throw new PostgresException(found.ahead().get());
+        }
+        return found.result();
     }
 
     /**
-     * Checks a stopped former primary for divergence. After an unclean shutdown it must first replay its WAL. If that
-     * WAL does not extend beyond the upstream's history, the server can follow as it is, which is checked again when it
-     * runs.
+     * Compares a stopped server that last ran as a primary. It wrote its WAL itself, so being ahead on the primary's
+     * timeline is no evidence against the primary. It still keeps its data until an operator decides.
      */
-    private boolean mayHaveDiverged(PostgresClient source, ServerObservation primary) throws PostgresException {
-        ControlFile control = local.dataDirectory().readControlFile();
-        return control.state() == ControlFile.State.SHUT_DOWN
-                ? checkDivergence(
-                        source, primary, new WalDivergence.Local(control.timeline(), control.checkpoint(), true))
-                : divergedWal.mayHaveDiverged(source, primary);
-    }
-
-    private boolean checkDivergence(PostgresClient source, ServerObservation primary, WalDivergence.Local own)
+    private WalComparison.Result compareFormerPrimary(PostgresClient source, ServerObservation primary)
             throws PostgresException {
-        TimelineHistory history = source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
-        // Query the upstream again, because WAL that was just received may be ahead of the earlier observation.
-        Lsn end = source.observe(local.timeouts().call()).written().orElseThrow();
-        boolean diverged =
-                WalDivergence.compare(own, new WalDivergence.Upstream(history, end)) == WalDivergence.Result.DIVERGED;
-        if (diverged && own.timeline() == primary.timeline()) {
-            // A rewind or clone could destroy the only copy of acknowledged writes.
-            String problem = "This node is ahead of the primary on timeline " + own.timeline() + ", at LSN "
-                    + own.end()
-                    + ", so the primary may have been rolled back. Fail over, or reinitialize this node to discard its data";
-            local.driftLog().record(problem, false);
-            throw new PostgresException(problem);
+        WalDivergence.Local own;
+        try {
+            own = comparison.localEnd(primary.segmentSize());
+        } catch (PostgresException e) {
+            log.warn("Cannot determine whether this server's WAL has diverged from the upstream: {}", e.getMessage());
+            return WalComparison.Result.DIVERGED;
         }
-        return diverged;
+        WalComparison.Result result = comparison.compare(own, source, primary);
+        if (result == WalComparison.Result.CONFLICTING && own.timeline() == primary.timeline()) {
+            String drift = "This node last ran as a primary, and " + StandbyStarter.describeAhead(own)
+                    + ". Reinitialize this node to discard its data";
+            local.driftLog().record(drift, false);
+            throw new PostgresException(drift);
+        }
+        boolean crashed = local.dataDirectory().readControlFile().state() != ControlFile.State.SHUT_DOWN;
+        return result == WalComparison.Result.PREFIX && crashed && divergedWal.mayHaveDiverged(source, primary)
+                ? WalComparison.Result.DIVERGED
+                : result;
     }
 }

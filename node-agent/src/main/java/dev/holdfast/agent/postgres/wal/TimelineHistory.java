@@ -76,6 +76,18 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
         return Optional.empty();
     }
 
+    /**
+     * Returns the timeline whose segment file holds the position. The first segment of a timeline starts with a copy of
+     * its parent's WAL.
+     */
+    public long timelineOfSegment(long position, long segmentSize) {
+        return forks.stream()
+                .filter(fork -> fork.switchPoint().value() / segmentSize > position / segmentSize)
+                .map(Fork::timeline)
+                .findFirst()
+                .orElse(timeline);
+    }
+
     /** Returns the LSN at which this timeline forked from its parent, or empty for the first timeline. */
     public Optional<Lsn> forkLsn() {
         return forks.isEmpty() ? Optional.empty() : Optional.of(forks.getLast().switchPoint());

@@ -35,6 +35,7 @@ public final class WalDirectory {
     /** The offset of the page size in a segment's header. */
     private static final int PAGE_SIZE_OFFSET = 36;
 
+    private static final int PAGE_ADDRESS_OFFSET = 8;
     private static final int ALIGNMENT = 8;
 
     private final Path directory;
@@ -128,6 +129,45 @@ public final class WalDirectory {
                         .thenComparing(Comparator.reverseOrder()))
                 .toList();
         return SegmentScan.of(directory, remaining, from, Instant.MIN);
+    }
+
+    /** Bytes of a segment file, which start at this offset in the file. */
+    public record Excerpt(long offset, ByteBuffer bytes) {}
+
+    /**
+     * Returns up to two pages of the WAL that precedes the position, without the padding after a segment switch. Empty
+     * if the segment is missing or does not hold that WAL.
+     */
+    public Optional<Excerpt> readBefore(Lsn position, long timeline, long segmentSize) throws PostgresException {
+        Path file = directory.resolve(segmentName(timeline, position.value() - 1, segmentSize));
+        long end = Long.remainderUnsigned(position.value() - 1, segmentSize) + 1;
+        long segmentStart = position.value() - end;
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            if (!hasPage(channel, segmentStart, 0)) {
+                return Optional.empty();
+            }
+            long pageSize = Integer.toUnsignedLong(readInt(channel, PAGE_SIZE_OFFSET));
+            long page = (end - 1) / pageSize * pageSize;
+            while (!hasPage(channel, segmentStart, page)) {
+                end = page;
+                page -= pageSize;
+            }
+            long offset = Math.max(0, page - pageSize);
+            ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(end - offset));
+            WalReader.fill(channel, bytes, offset);
+            return Optional.of(new Excerpt(offset, bytes.rewind()));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException | ArithmeticException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A blank page, or one that is left over from a recycled segment, does not have its own address in its header. */
+    private static boolean hasPage(FileChannel channel, long segmentStart, long offset) throws IOException {
+        ByteBuffer address = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
+        WalReader.fill(channel, address, offset + PAGE_ADDRESS_OFFSET);
+        return address.getLong(0) == segmentStart + offset;
     }
 
     /** Returns whether a complete record starts at the position. */
