@@ -10282,6 +10282,8 @@ components:
           - "AUDIT_FAILED"
           - "AHEAD_OF_PRIMARY"
           - "SUBSCRIPTIONS_AT_RISK"
+          - "PRIMARY_UNAVAILABLE"
+          - "PARAMETERS_REJECTED"
           - "DRIFT"
           - "COMMAND_FAILING"
           - "TASK_FAILING"

@@ -7,6 +7,7 @@ import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
@@ -399,6 +400,23 @@ class DriftOnPostgresIT {
         assertThat(send(standby, 1, 3, primary.followAction()).detail()).contains("last ran as a primary");
         assertThat(standby.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
                 .isFalse();
+    }
+
+    @Test
+    void doesNotReportItsOwnIntermediateQuorumAsDrift() throws Exception {
+        // Pinning the intermediate value makes only the last step of the change fail, as a timeout would.
+        Path file = primary.data().resolve("postgresql.conf");
+        String original = Files.readString(file);
+        Files.writeString(
+                file, original + "synchronous_standby_names = 'FIRST 1 (\"holdfast nobody\", \"db-2\", \"db-3\")'\n");
+        CommandAction change =
+                new CommandAction.Synchronize(new SyncQuorum(1, Set.of(standby.node, new NodeId("db-3"))));
+        assertThat(send(primary, 1, 3, change).outcome()).isEqualTo(CommandOutcome.FAILED);
+        Files.writeString(file, original);
+
+        primary.execute(1, 4, change);
+
+        assertThat(primary.report().exposure().drift()).isEmpty();
     }
 
     @Test

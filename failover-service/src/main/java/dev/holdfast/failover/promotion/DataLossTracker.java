@@ -6,6 +6,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.DivergedWal.Extent;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
 import java.util.ArrayList;
@@ -60,6 +61,12 @@ final class DataLossTracker {
                 && conditions.primaryState().confirmed()
                 && conditions.isPrimaryRunningInEpoch();
         if (!conditions.isFollowingPrimary(check.formerPrimary()) && !isPrimaryAgain) {
+            return Optional.empty();
+        }
+        // A record of diverged WAL that cannot be read does not mean that there was none.
+        if (wal.isEmpty()
+                && report.filter(status -> status.conditions().has(NodeProblem.Type.AUDIT_FAILED))
+                        .isPresent()) {
             return Optional.empty();
         }
         boolean replaced = wal.isPresent()

@@ -58,6 +58,14 @@ record DriftTracker(FailoverConditions conditions) {
             }
         }
 
+        // Stored, because the report of a primary that has failed no longer shows it.
+        conditions
+                .freshReport(conditions.primary())
+                .filter(report -> report.isPrimary()
+                        && report.conditions().has(NodeProblem.Type.AUDIT_FAILED)
+                        && report.conditions().writesStalledFor().isEmpty()
+                        && !conditions.primaryState().guaranteed().guaranteesNothing())
+                .ifPresent(report -> causes.add(report.node() + ": its commit settings could not be checked"));
         Optional<DriftStatus.Rollback> rollback = conditions.rollback();
         rollback.ifPresent(found -> causes.addFirst(found.describe()));
         DriftStatus next = stored.withJournaled(journaled).withRollback(rollback);

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
 record ParameterRollout(FailoverConditions conditions) {
 
     private static final String RESTART_ID_PREFIX = "parameters ";
+    private static final String REJECTED = " rejected the parameters: ";
     private static final String ARCHIVE_MODE = "archive_mode";
     private static final String ARCHIVE_COMMAND = "archive_command";
 
@@ -146,11 +148,29 @@ record ParameterRollout(FailoverConditions conditions) {
     private boolean isAppliedEverywhere() {
         return conditions.snapshot().members().stream()
                 .map(Member::id)
-                .allMatch(node -> reportedParameters(node)
+                .allMatch(node -> isRunning(node)
+                        && reportedParameters(node)
                                 .filter(reported ->
                                         reported.digest().equals(ServerParameters.digest(declaredParameters())))
                                 .isPresent()
                         && !isRestartPending(node));
+    }
+
+    /** A server that is stopped or does not respond reports no pending restart, whatever its settings are. */
+    private boolean isRunning(NodeId node) {
+        return conditions
+                .freshReport(node)
+                .filter(report -> report.postgres() == AgentReport.Postgres.RUNNING)
+                .isPresent();
+    }
+
+    /** Returns the error with which the node has stopped the current rollout; empty if it has not. */
+    Optional<String> rejectionBy(NodeId node) {
+        return rollout()
+                .filter(known -> known.stage() == Stage.STOPPED)
+                .map(Rollout::detail)
+                .filter(detail -> detail.startsWith(node + REJECTED))
+                .map(detail -> detail.substring(node.value().length() + 1));
     }
 
     /** Returns why the rollout cannot continue, if it cannot. */
@@ -160,7 +180,7 @@ record ParameterRollout(FailoverConditions conditions) {
             Optional<NodeParameters> reported = reportedParameters(node);
             Optional<String> rejected = reported.flatMap(NodeParameters::rejected)
                     .filter(known -> known.digest().equals(ServerParameters.digest(targetParameters(node))))
-                    .map(known -> node + " rejected the parameters: " + known.reason());
+                    .map(known -> node + REJECTED + known.reason());
             if (rejected.isPresent()) {
                 return rejected;
             }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Computes {@link FailoverReadiness} with the predicates that a real failover uses. */
@@ -47,7 +48,9 @@ record ReadinessAssessment(FailoverConditions conditions) {
         String outcome = blocked || candidate.isEmpty()
                 ? "writes would not resume automatically"
                 : candidate.get() + " would be promoted";
-        DataLoss loss = dataLoss();
+        // Only its agent sees whether the primary's commits still wait for the quorum.
+        boolean unobserved = conditions.freshReport(conditions.primary()).isEmpty();
+        DataLoss loss = unobserved && dataLoss() == DataLoss.NONE ? DataLoss.UNKNOWN : dataLoss();
         return new FailoverReadiness(
                 status,
                 loss,
@@ -133,6 +136,10 @@ record ReadinessAssessment(FailoverConditions conditions) {
                         .flatMap(problem ->
                                 nodeCondition(node, conditionType(report, problem), problem.description()).stream())
                         .forEach(found::add));
+        new ParameterRollout(conditions)
+                .rejectionBy(node)
+                .flatMap(error -> nodeCondition(node, ConditionType.PARAMETERS_REJECTED, error))
+                .ifPresent(found::add);
         stateCondition(node)
                 .filter(state -> found.stream().noneMatch(problem -> problem.type() == state.type()))
                 .ifPresent(found::add);
@@ -179,7 +186,14 @@ record ReadinessAssessment(FailoverConditions conditions) {
         }
         Optional<AgentReport> report = conditions.freshReport(node);
         if (node.equals(conditions.primary())) {
-            return Optional.empty();
+            return conditions.usesFenceHook()
+                            || report.filter(AgentReport::isPrimary).isPresent()
+                    ? Optional.empty()
+                    : nodeCondition(
+                            node,
+                            ConditionType.PRIMARY_UNAVAILABLE,
+                            report.map(fresh -> "is " + fresh.postgres() + " and does not serve as the primary")
+                                    .orElse("has an unreachable agent"));
         }
 
         if (report.isEmpty()) {
@@ -238,14 +252,14 @@ record ReadinessAssessment(FailoverConditions conditions) {
             case NONE -> "no acknowledged write would be lost";
             case POSSIBLE ->
                 "the most recent writes could be lost"
-                        + candidate
-                                .map(node -> " (" + node + " is "
-                                        + new CandidateSelector(conditions)
-                                                .lagBytes(node)
-                                                .orElse(0) + " bytes behind)")
-                                .orElse("");
+                        + candidate.map(this::describeLag).orElse("");
             case UNKNOWN -> "no standby is known to have every acknowledged write";
         };
+    }
+
+    private String describeLag(NodeId node) {
+        OptionalLong lag = new CandidateSelector(conditions).lagBytes(node);
+        return lag.isPresent() ? " (" + node + " is " + lag.getAsLong() + " bytes behind)" : "";
     }
 
     private static void addIfRejected(List<Condition> findings, ConditionType type, Optional<Rejection> rejection) {

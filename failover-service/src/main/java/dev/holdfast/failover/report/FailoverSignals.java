@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the owner of a cluster last observed about it. Signals are derived only when they are published, because the
@@ -34,7 +35,7 @@ public record FailoverSignals(
     /** The last report of an unreachable agent says nothing about the present. */
     private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(30);
 
-    /** Returns the measurements for alert rules. A node without a recent report has none. */
+    /** Returns the measurements for alert rules. A node without a recent report has no measurements of its own. */
     public List<Signal> toSignals() {
         Map<String, String> cluster = Signal.labelsOf(snapshot.cluster().id());
         List<Signal> signals = new ArrayList<>();
@@ -44,6 +45,7 @@ public record FailoverSignals(
         for (Node node : snapshot.nodes()) {
             AgentReport report = reports.get(node.id());
             if (report == null || report.age().compareTo(MAX_REPORT_AGE) > 0) {
+                unreachableAgent(node).ifPresent(signals::add);
                 continue;
             }
             signals.add(Signal.of(AlertType.NODE_PROBLEM, Signal.labelsOf(node), problems(report)));
@@ -64,11 +66,28 @@ public record FailoverSignals(
         return signals;
     }
 
-    private static Optional<String> problems(AgentReport report) {
-        return Optional.of(report.conditions().problems().stream()
-                        .map(problem -> "Node " + report.node() + " " + problem.description() + ".")
+    private Optional<String> problems(AgentReport report) {
+        Stream<String> reported =
+                report.conditions().problems().stream().map(problem -> report.node() + " " + problem.description());
+        Stream<String> rejected = readiness.conditions().stream()
+                .filter(condition -> condition.type() == FailoverReadiness.ConditionType.PARAMETERS_REJECTED
+                        && condition.node().equals(Optional.of(report.node())))
+                .map(FailoverReadiness.Condition::reason);
+        return Optional.of(Stream.concat(reported, rejected)
+                        .map(problem -> "Node " + problem + ".")
                         .collect(Collectors.joining(" ")))
                 .filter(summary -> !summary.isEmpty());
+    }
+
+    /** A server that passes its health checks without its agent raises no other alert. */
+    private Optional<Signal> unreachableAgent(Node node) {
+        return snapshot.healthOf(node.id())
+                .filter(health -> health.routable()
+                        && snapshot.cluster().settings().postgresql().isPresent())
+                .map(_ -> Signal.of(
+                        AlertType.NODE_PROBLEM,
+                        Signal.labelsOf(node),
+                        Optional.of("The agent of node " + node.id() + " is unreachable.")));
     }
 
     /** Returns the slots of each node that has reported them recently. */

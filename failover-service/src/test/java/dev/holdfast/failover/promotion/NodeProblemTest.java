@@ -5,6 +5,7 @@ import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
 import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Status;
@@ -12,14 +13,19 @@ import dev.holdfast.failover.report.FailoverSignals;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.NodeProblem;
+import dev.holdfast.model.postgres.ServerParameters;
+import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.state.ClusterState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -86,6 +92,90 @@ class NodeProblemTest {
         assertThat(scenario.decide().events())
                 .anyMatch(event ->
                         event.evidence().getOrDefault("dataLossSummary", "").endsWith("no standby has: feed"));
+    }
+
+    @Test
+    void isNotReadyWithoutRecentReportOfRunningPrimary() {
+        scenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.UP, false, 0, 0);
+        assertThat(scenario.readiness().status()).isEqualTo(Status.AT_RISK);
+
+        scenario.markUnreachable(A);
+        assertThat(scenario.readiness().conditions())
+                .extracting(Condition::reason)
+                .containsExactly("a has an unreachable agent");
+        assertThat(scenario.readiness().dataLoss()).isEqualTo(DataLoss.UNKNOWN);
+    }
+
+    @Test
+    void failoverAfterFailedAuditReportsUnknownLossUntilItCanBeMeasured() {
+        NodeConditions failing = problem(NodeProblem.Type.AUDIT_FAILED);
+        scenario.withNodeConditions(failing, () -> scenario.reportPrimary(A, 1, 100, ANY_1));
+        scenario.decide();
+        scenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.CRASHED, false, 0, 0);
+        scenario.decide();
+        scenario.reportDetached(B, 1, 100);
+        scenario.reportDetached(FailoverScenario.C, 1, 100);
+        assertThat(scenario.decide().events())
+                .anyMatch(event ->
+                        event.evidence().getOrDefault("dataLossSummary", "").startsWith("unknown"));
+
+        scenario.reportPrimary(B, 2, 110, scenario.record.primaryState().desired());
+        scenario.withNodeConditions(failing, () -> scenario.reportFollowing(A, B, 2, 110));
+        assertThat(scenario.decide().record().pendingDataLossChecks()).hasSize(1);
+
+        scenario.reportFollowing(A, B, 2, 110);
+        assertThat(scenario.decide().record().pendingDataLossChecks()).isEmpty();
+    }
+
+    @Test
+    void rejectedParametersReachReadinessAndAlertUntilTheDeclarationChanges() {
+        scenario.parameters = Map.of("work_mem", "plenty");
+        scenario.decide();
+        reportParameters(
+                B,
+                Optional.of(new NodeParameters.RejectedParameters(
+                        ServerParameters.digest(scenario.parameters), "invalid")));
+        scenario.decide();
+        assertThat(scenario.readiness().status()).isEqualTo(Status.AT_RISK);
+        assertThat(alertSummaries()).containsExactly("Node b rejected the parameters: invalid.");
+
+        scenario.parameters = Map.of();
+        scenario.decide();
+        assertThat(scenario.readiness().status()).isEqualTo(Status.READY);
+    }
+
+    @Test
+    void rolloutIsNotDoneWhileAServerCannotBeQueried() {
+        scenario.parameters = Map.of("work_mem", "8MB");
+        scenario.decide();
+        scenario.reportStopped(B, AgentReport.Role.STANDBY, AgentReport.Postgres.UP, false, 0, 0);
+        scenario.members.forEach(member -> reportParameters(member.id(), Optional.empty()));
+        assertThat(scenario.decide()
+                        .record()
+                        .maintenanceTasks()
+                        .rollout()
+                        .orElseThrow()
+                        .stage())
+                .isEqualTo(MaintenanceTasks.Rollout.Stage.RUNNING);
+
+        scenario.reportFollowing(B, A, 1, 100);
+        reportParameters(B, Optional.empty());
+        assertThat(scenario.decide()
+                        .record()
+                        .maintenanceTasks()
+                        .rollout()
+                        .orElseThrow()
+                        .stage())
+                .isEqualTo(MaintenanceTasks.Rollout.Stage.DONE);
+    }
+
+    private void reportParameters(NodeId node, Optional<NodeParameters.RejectedParameters> rejected) {
+        NodeParameters parameters =
+                new NodeParameters(ServerParameters.digest(scenario.parameters), rejected, List.of(), Map.of());
+        scenario.reportMaintenance(
+                node,
+                new AgentReport.MaintenanceState(
+                        Optional.empty(), Optional.empty(), Optional.of(parameters), Set.of()));
     }
 
     private static NodeConditions problem(NodeProblem.Type type) {

@@ -21,11 +21,13 @@ import dev.holdfast.api.agent.StandbyView;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.DataLossExposure;
+import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Promotable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +96,11 @@ final class ReportBuilder {
         sender.flatMap(senders -> senders.effective().confirmedLsn(senders.flushed()))
                 .flatMap(lsn -> walStatus.position().map(own -> new WalPosition(own.timeline(), lsn)))
                 .ifPresent(this::recordConfirmed);
+        List<NodeProblem> unreadable = new ArrayList<>();
+        Optional<FencingToken> clonedBy = required("whether its data is a clone", engine::clonedBy, unreadable);
+        List<DivergedWal> divergedWal = required(
+                        "its record of diverged WAL", () -> Optional.of(engine.divergedWal()), unreadable)
+                .orElse(List.of());
         return new AgentReport(
                 lease.instanceId(),
                 sequence.incrementAndGet(),
@@ -110,7 +118,7 @@ final class ReportBuilder {
                 walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.forkLsn(at.timeline()))),
                 observed.flatMap(server -> upstreamNode(record, server)),
                 sender,
-                bestEffort("clone", engine::clonedBy),
+                clonedBy,
                 observed.flatMap(ServerObservation::replayed),
                 observed.map(server -> standbyViews(server, status.replies())).orElse(List.of()),
                 observed.map(ServerObservation::systemIdentifier)
@@ -126,19 +134,18 @@ final class ReportBuilder {
                 new DataLossExposure(
                         record.leasedIn().map(_ -> lease.remainingTime()),
                         supervisor.lastKnownLsn(),
-                        bestEffort("diverged WAL", () -> Optional.of(engine.divergedWal()))
-                                .orElse(List.of()),
+                        divergedWal,
                         engine.recentDrifts(),
-                        conditions(observed.or(status::observation))));
+                        conditions(observed.or(status::observation), unreadable)));
     }
 
-    private NodeConditions conditions(Optional<ServerObservation> observed) {
+    private NodeConditions conditions(Optional<ServerObservation> observed, List<NodeProblem> unreadable) {
         return new NodeConditions(
                 storage.stalledFor(),
                 observed.map(ServerObservation::applyDelay).orElse(Duration.ZERO),
                 observed.map(ServerObservation::logicalSlots).orElse(List.of()),
                 failures.repeated(),
-                problems(observed),
+                Stream.concat(unreadable.stream(), problems(observed).stream()).toList(),
                 confirmed,
                 engine.diskUsedPercent(),
                 supervisor.positionUnknownFor().truncatedTo(ChronoUnit.MILLIS),
@@ -274,6 +281,16 @@ final class ReportBuilder {
             return lookup.get();
         } catch (PostgresException e) {
             log.debug("{}: {}", what, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Like {@link #bestEffort}, for a value whose absence would mean that no write was lost. Adds the failure. */
+    private static <T> Optional<T> required(String what, Lookup<T> lookup, List<NodeProblem> failures) {
+        try {
+            return lookup.get();
+        } catch (PostgresException e) {
+            failures.add(new NodeProblem(NodeProblem.Type.AUDIT_FAILED, "cannot read " + what + ": " + e.getMessage()));
             return Optional.empty();
         }
     }

@@ -21,7 +21,7 @@ public record NodeProblem(Type type, String description) {
         MISCONFIGURED,
         /** The server refuses new sessions, because all connection slots are in use. */
         CONNECTIONS_EXHAUSTED,
-        /** The agent could not check the settings on which durability depends, so they are unknown. */
+        /** The agent could not read the settings or records on which durability depends, so they are unknown. */
         AUDIT_FAILED,
         /** The standby has WAL that the primary lacks on its own timeline, so the primary may have been rolled back. */
         AHEAD_OF_PRIMARY,

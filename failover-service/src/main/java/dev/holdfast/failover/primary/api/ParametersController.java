@@ -68,9 +68,14 @@ class ParametersController {
     private static NodeParameterStatus nodeStatus(NodeId node, String declared, StatusResponses responses) {
         Optional<NodeParameters> reported =
                 Optional.ofNullable(responses.reports().get(node)).flatMap(report -> report.parameters());
-        boolean current = reported.filter(known -> known.digest().equals(declared)
-                        && known.pendingRestart().isEmpty())
+        // A server that is stopped or does not respond reports no pending restart, whatever its settings are.
+        boolean running = Optional.ofNullable(responses.reports().get(node))
+                .filter(report -> report.position().isPresent() && !report.stoppedCleanly())
                 .isPresent();
+        boolean current = running
+                && reported.filter(known -> known.digest().equals(declared)
+                                && known.pendingRestart().isEmpty())
+                        .isPresent();
         return new NodeParameterStatus(
                 node, current, reported, Optional.ofNullable(responses.errors().get(node)));
     }

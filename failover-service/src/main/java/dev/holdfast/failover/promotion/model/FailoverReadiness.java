@@ -87,6 +87,8 @@ public record FailoverReadiness(
         SUBSCRIPTIONS_AT_RISK(
                 false,
                 "Set synchronous_commit = on for each subscription, and compare its tables with the publisher after an unplanned failover."),
+        PRIMARY_UNAVAILABLE(false, "Start the primary's agent or restore the network path to it, and check its log."),
+        PARAMETERS_REJECTED(false, "Correct postgresql.parameters in the cluster declaration."),
         DRIFT(false, "Undo the change that the reason names."),
         COMMAND_FAILING(false, "Fix the error in the reason. The command is retried automatically."),
         TASK_FAILING(false, "Fix the error in the reason. The agent retries the task automatically."),

@@ -44,6 +44,12 @@ final class ParameterApplier {
                 AND NOT EXISTS (SELECT FROM pg_settings AS s WHERE s.name = f.name AND s.pending_restart)
             ORDER BY f.seqno LIMIT 20""";
 
+    /** A reload only logs these errors and keeps the old files, but the server would not start again. */
+    private static final String MISSING_TLS_FILES = """
+            SELECT string_agg(name || ' = ' || setting || ': the file does not exist', '; ') FROM pg_settings
+            WHERE CASE WHEN name IN ('ssl_cert_file', 'ssl_key_file', 'ssl_ca_file') AND setting <> ''
+                AND current_setting('ssl')::boolean THEN (pg_stat_file(setting, true)).size IS NULL END""";
+
     private static final String PENDING_RESTART =
             "SELECT name FROM pg_settings WHERE pending_restart ORDER BY name LIMIT 100";
 
@@ -79,10 +85,13 @@ final class ParameterApplier {
             parameters.completeChange();
             return ActionResult.of("takes effect when the server starts");
         }
+        Optional<SQLException> refusal;
         Optional<String> errors;
         try {
             reload(upstream);
-            errors = local.queryValue(MANAGED_FILE_ERRORS);
+            // Some parameters take effect only in new sessions, so a pooled session proves nothing about them.
+            refusal = local.newSessionError();
+            errors = refusal.isPresent() ? refusal.map(LocalServer::describeRefusal) : findErrors(desired);
         } catch (PostgresException e) {
             // The parameters may not be the cause, so they are not marked as rejected, and the command is retried.
             rollBack(before, upstream);
@@ -90,7 +99,12 @@ final class ParameterApplier {
         }
         if (errors.isPresent()) {
             rollBack(before, upstream);
-            parameters.markRejected(desired, errors.get());
+            boolean causedByParameters = refusal.isEmpty()
+                    || (PostgresClient.isCausedBySettings(refusal.get())
+                            && local.newSessionError().isEmpty());
+            if (causedByParameters) {
+                parameters.markRejected(desired, errors.get());
+            }
             throw new PostgresException(errors.get());
         }
         Set<String> names = new HashSet<>(before.names());
@@ -102,6 +116,12 @@ final class ParameterApplier {
         }
         cached = Optional.empty();
         return ActionResult.of(pending.isEmpty() ? "in effect" : "pending restart: " + String.join(", ", pending));
+    }
+
+    private Optional<String> findErrors(Map<String, String> desired) throws PostgresException {
+        Optional<String> errors = local.queryValue(MANAGED_FILE_ERRORS);
+        boolean declaresTls = desired.keySet().stream().anyMatch(name -> name.startsWith("ssl"));
+        return errors.isEmpty() && declaresTls ? local.queryValue(MISSING_TLS_FILES) : errors;
     }
 
     private void rollBack(StoredParameters before, Optional<Endpoint> upstream)
@@ -153,7 +173,8 @@ final class ParameterApplier {
                     ? new ReloadResponse(
                             queryStrings(connection, PENDING_RESTART),
                             queryStrings(connection, CONFIGURATION_ERRORS),
-                            Optional.empty())
+                            local.newSessionError()
+                                    .map(error -> "After the reload, " + LocalServer.describeRefusal(error)))
                     : new ReloadResponse(
                             List.of(),
                             queryStrings(connection, CONFIGURATION_ERRORS),

@@ -171,10 +171,37 @@ public final class LocalServer {
         try {
             postmaster.start(binaries);
             awaitObservation(whileStarting);
+            stopIfParametersRefuseSessions();
         } catch (PostgresException e) {
             startWithLastKnownGood(e, whileStarting);
         }
         parameters.markKnownGood();
+    }
+
+    /** Treats new parameters with which the server runs, but admits no client, like those with which it exits. */
+    private void stopIfParametersRefuseSessions() throws PostgresException, InterruptedException {
+        if (parameters.load().matchesLastKnownGood() || lastWritten.isEmpty()) {
+            return;
+        }
+        Optional<SQLException> refusal = newSessionError().filter(PostgresClient::isCausedBySettings);
+        if (refusal.isPresent()) {
+            postmaster.stop(Postmaster.ShutdownMode.FAST);
+            throw new PostgresException(describeRefusal(refusal.get()), refusal.get());
+        }
+    }
+
+    /** Opens a new session as a client does, and returns the error if that fails. */
+    public Optional<SQLException> newSessionError() {
+        try (Connection _ = client.connectOrdinary(timeouts().call())) {
+            return Optional.empty();
+        } catch (SQLException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** Returns the message for a result of {@link #newSessionError}. */
+    public static String describeRefusal(SQLException error) {
+        return "the server refuses new sessions: " + error.getMessage();
     }
 
     /** Retries with the last known good parameters, if the server exited during startup with different ones. */
@@ -201,6 +228,11 @@ public final class LocalServer {
     private void rewriteParameters() throws PostgresException {
         WrittenSettings written = lastWritten.orElseThrow();
         configure(written.settings().withParameters(effectiveParameters()), written.clientsBlocked());
+    }
+
+    /** Returns the value of {@code synchronous_standby_names} that this agent process wrote last, if any. */
+    public Optional<String> lastWrittenStandbyNames() {
+        return lastWritten.flatMap(written -> written.settings().standbyNames());
     }
 
     public DeclaredParameters parameters() {

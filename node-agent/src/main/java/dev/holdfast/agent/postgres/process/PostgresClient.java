@@ -29,8 +29,12 @@ import java.util.Properties;
 import org.apache.commons.dbcp2.PoolableConnection;
 import org.apache.commons.dbcp2.PoolableConnectionFactory;
 import org.apache.commons.dbcp2.PoolingDataSource;
+import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import org.postgresql.PGConnection;
+import org.postgresql.jdbc.PreferQueryMode;
+import org.postgresql.util.PSQLException;
 
 /** An SQL client for the node's own server or its upstream. Every call has a timeout. */
 public final class PostgresClient implements AutoCloseable {
@@ -53,6 +57,12 @@ public final class PostgresClient implements AutoCloseable {
     private static final String DISABLE_TRANSACTION_TIMEOUT = """
             SELECT set_config('transaction_timeout', '0', false)
             WHERE current_setting('transaction_timeout', true) IS NOT NULL""";
+
+    /** The SQLSTATE with which a server refuses a session when all connection slots are in use. */
+    public static final String TOO_MANY_CONNECTIONS = "53300";
+
+    /** SQLSTATE classes: connection exception, invalid authorization, insufficient resources, operator intervention. */
+    private static final List<String> UNRELATED_TO_SETTINGS = List.of("08", "28", "53", "57");
 
     private static final int MAX_IDLE_CONNECTIONS = 2;
 
@@ -88,7 +98,7 @@ public final class PostgresClient implements AutoCloseable {
 
     private static final String STANDBYS = """
             SELECT application_name, state, sync_state, sent_lsn, write_lsn, flush_lsn, replay_lsn, reply_time
-            FROM pg_stat_replication""";
+            FROM pg_stat_replication WHERE NOT (application_name = '%s' AND state = 'startup')""".formatted(APPLICATION_NAME);
 
     /** Columns that exist only since version 17 are read through JSON. */
     private static final String SLOTS = """
@@ -133,7 +143,16 @@ public final class PostgresClient implements AutoCloseable {
     /** Returns a client that pools a few connections, because each new one costs a process and a handshake. */
     public PostgresClient withConnectionPool() {
         // Not a BasicDataSource: it opens and discards a test connection first, which would delay a failover.
-        PoolableConnectionFactory factory = new PoolableConnectionFactory(() -> connect(CONNECT_TIMEOUT), null);
+        PoolableConnectionFactory factory = new PoolableConnectionFactory(() -> connect(CONNECT_TIMEOUT), null) {
+            // The pool discards a connection that it cannot passivate, which frees its WAL sender for standbys.
+            @Override
+            public void passivateObject(PooledObject<PoolableConnection> pooled) throws SQLException {
+                if (isReplicationSession(pooled.getObject())) {
+                    throw new SQLException("Replication sessions are not pooled");
+                }
+                super.passivateObject(pooled);
+            }
+        };
         factory.setValidationQueryTimeout(VALIDATION_TIMEOUT);
         GenericObjectPoolConfig<PoolableConnection> config = new GenericObjectPoolConfig<>();
         config.setJmxEnabled(false);
@@ -259,17 +278,60 @@ public final class PostgresClient implements AutoCloseable {
                 timeline, queryValue(timeout, "SELECT pg_read_file(?)", file).orElse(""));
     }
 
-    /** Opens a new connection. */
+    /**
+     * Opens a new connection. If the server refuses ordinary sessions, this opens a replication session, which also runs
+     * SQL. It counts toward {@code max_wal_senders} instead of {@code max_connections}, and since PostgreSQL 15 loads no
+     * session libraries (PostgreSQL manual, "Streaming Replication Protocol").
+     *
+     * @throws SQLException the error of the ordinary session, if neither can be opened
+     */
     public Connection connect(Duration readTimeout) throws SQLException {
+        try {
+            return connectOrdinary(readTimeout);
+        } catch (SQLException refused) {
+            if (!TOO_MANY_CONNECTIONS.equals(refused.getSQLState()) && !isCausedBySettings(refused)) {
+                throw refused;
+            }
+            Properties properties = textProperties(readTimeout);
+            properties.setProperty("replication", "database");
+            properties.setProperty("preferQueryMode", "simple");
+            try {
+                return open(jdbcUrl(DATABASE), properties);
+            } catch (SQLException e) {
+                refused.addSuppressed(e);
+                throw refused;
+            }
+        }
+    }
+
+    /** Opens a new session as a client does. */
+    public Connection connectOrdinary(Duration readTimeout) throws SQLException {
         return open(jdbcUrl(DATABASE), connectionProperties(readTimeout));
+    }
+
+    /** Returns whether a running server refused a session that it had room for and had authenticated. */
+    public static boolean isCausedBySettings(SQLException refusal) {
+        String state = refusal.getSQLState();
+        return state != null
+                && refusal instanceof PSQLException error
+                && error.getServerErrorMessage() != null
+                && UNRELATED_TO_SETTINGS.stream().noneMatch(state::startsWith);
+    }
+
+    static boolean isReplicationSession(Connection connection) throws SQLException {
+        return connection.unwrap(PGConnection.class).getPreferQueryMode() == PreferQueryMode.SIMPLE;
     }
 
     /** Opens a new connection to the database, which receives all values in the server's text format. */
     public Connection connect(String database, Duration readTimeout) throws SQLException {
+        return open(jdbcUrl(database), textProperties(readTimeout));
+    }
+
+    private Properties textProperties(Duration readTimeout) {
         Properties properties = connectionProperties(readTimeout);
         properties.setProperty("prepareThreshold", "0");
         properties.setProperty("binaryTransfer", "false");
-        return open(jdbcUrl(database), properties);
+        return properties;
     }
 
     private static Connection open(String url, Properties properties) throws SQLException {

@@ -25,7 +25,11 @@ public final class ServerMonitor implements AutoCloseable {
                 open = local.sqlClient().connect(timeout);
                 connection = open;
             }
-            return local.withWalEnd(PostgresClient.observe(open));
+            ServerObservation observed = PostgresClient.observe(open);
+            if (PostgresClient.isReplicationSession(open)) {
+                close(); // Standbys need the WAL sender.
+            }
+            return local.withWalEnd(observed);
         } catch (SQLException e) {
             close();
             throw new PostgresException("Cannot query the server: " + e.getMessage(), e);

@@ -21,7 +21,6 @@ public final class FailoverPrerequisites {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
     private static final String SOURCE = "failover prerequisites";
-    private static final String TOO_MANY_CONNECTIONS = "53300";
 
     /** After a syntax error or an unknown name, PostgreSQL applies none of the files. An invalid value affects only itself. */
     private static final String FIRST_BLOCKED_REASON = """
@@ -56,9 +55,9 @@ public final class FailoverPrerequisites {
         // A pooled session would hide whatever breaks only new sessions, such as a changed password.
         Connection session;
         try {
-            session = local.sqlClient().connect(local.timeouts().call());
+            session = local.sqlClient().connectOrdinary(local.timeouts().call());
         } catch (SQLException e) {
-            NodeProblem.Type type = TOO_MANY_CONNECTIONS.equals(e.getSQLState())
+            NodeProblem.Type type = PostgresClient.TOO_MANY_CONNECTIONS.equals(e.getSQLState())
                     ? NodeProblem.Type.CONNECTIONS_EXHAUSTED
                     : NodeProblem.Type.MISCONFIGURED;
             local.problems().update(SOURCE, List.of(new NodeProblem(type, "refuses new sessions: " + e.getMessage())));

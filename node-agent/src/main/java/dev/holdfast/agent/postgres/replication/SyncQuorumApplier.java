@@ -96,7 +96,7 @@ public final class SyncQuorumApplier {
         if (desired.guaranteesNothing()) {
             writeStandbyNames(names);
             awaitSenders(PriorityRule.NONE);
-            recordEffective(desired);
+            effective = Optional.of(effectiveFromNow(desired));
             return;
         }
         if (before.synchronousStandbyNames().isEmpty()) {
@@ -111,7 +111,8 @@ public final class SyncQuorumApplier {
             writeStandbyNames(ManagedSettings.formatFirst(desired));
             awaitSenders(PriorityRule.FIRST);
         }
-        EffectiveQuorum verified = recordEffective(desired);
+        // Recorded only with the final value. If that is never written, the intermediate one would look like drift.
+        EffectiveQuorum verified = effectiveFromNow(desired);
         writeStandbyNames(names);
         effective = Optional.of(verified);
     }
@@ -123,15 +124,14 @@ public final class SyncQuorumApplier {
                 .filter(known -> known.serverStartedAt().equals(observed.startedAt()))
                 .map(known -> ManagedSettings.formatAny(known.quorum()))
                 .filter(expected -> !expected.equals(actual) && !actual.equals(ManagedSettings.UNSATISFIABLE_QUORUM))
+                .filter(_ -> !local.lastWrittenStandbyNames().equals(Optional.of(actual)))
                 .map(expected -> "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'")
                 .ifPresent(drift -> local.driftLog().record(drift, true));
     }
 
-    private EffectiveQuorum recordEffective(SyncQuorum desired) throws PostgresException {
+    private EffectiveQuorum effectiveFromNow(SyncQuorum desired) throws PostgresException {
         ServerObservation now = local.observe();
-        EffectiveQuorum verified = new EffectiveQuorum(desired, now.flushed().orElseThrow(), now.startedAt());
-        effective = Optional.of(verified);
-        return verified;
+        return new EffectiveQuorum(desired, now.flushed().orElseThrow(), now.startedAt());
     }
 
     /**
