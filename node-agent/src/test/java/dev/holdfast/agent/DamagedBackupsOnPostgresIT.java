@@ -96,7 +96,7 @@ class DamagedBackupsOnPostgresIT {
             Backup damaged = node.backUp(location, BackupType.FULL);
 
             for (String name : withPgBackRest
-                    ? List.of("backup.manifest", "bundle/1")
+                    ? List.of("bundle/1")
                     : List.of("manifest", "data/global/pg_control", "backup.json")) {
                 Path file = directoryOf(damaged).resolve(name);
                 Path hidden = Files.move(file, directory.resolve("hidden"));
@@ -185,6 +185,27 @@ class DamagedBackupsOnPostgresIT {
             assertThat(catalog.findCorruptBackups()).isEmpty();
             assertThat(new RecoveryPlanner(catalog).findMissingRetainedWal(location.settings()))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void snapshotSurvivesLossOfItsManifest() throws Exception {
+        location =
+                BackupNode.location(Map.of("directory", repository().toString(), "encryptionKey", "the-right-key-123"));
+        try (BackupNode node = start(true)) {
+            node.succeed(location, new JobAction.TakeBackup(BackupType.FULL, Optional.of("kept")));
+            Backup snapshot = backups(node).getFirst();
+            Path manifest = directoryOf(snapshot).resolve("backup.manifest");
+            Files.delete(manifest);
+            assertThat(node.api().catalog(location).findCorruptBackups())
+                    .singleElement()
+                    .asString()
+                    .contains("backup.manifest is missing");
+
+            Backup next = node.backUp(location, BackupType.FULL);
+
+            assertThat(backups(node)).containsExactly(snapshot, next);
+            assertThat(manifest).hasSameBinaryContentAs(manifest.resolveSibling("backup.manifest.copy"));
         }
     }
 

@@ -37,6 +37,7 @@ final class BackupRemoval {
         if (plan.base().isEmpty()) {
             return "No backup has expired, because the retention policy is not yet met by restorable backups.";
         }
+        repository.protectDamaged(catalog);
         // Backups go first, so that an interruption leaves none without its WAL.
         for (Backup backup : plan.expired()) {
             repository.delete(backup);
@@ -55,6 +56,7 @@ final class BackupRemoval {
         if (obstacle.isPresent()) {
             throw new PostgresException("Cannot delete backup " + labels.getFirst() + ". " + obstacle.get());
         }
+        repository.protectDamaged(catalog);
         for (Backup backup : catalog.backups().reversed()) {
             if (labels.contains(backup.label())) {
                 repository.delete(backup);

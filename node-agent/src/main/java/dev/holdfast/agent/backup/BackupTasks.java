@@ -153,6 +153,7 @@ final class BackupTasks implements JobRunner {
             if (local.queryValue("SHOW data_checksums").equals(Optional.of("on"))) {
                 annotations.put(Repository.PAGES_CHECKED, "true");
             }
+            repository.protectDamaged(catalog);
             // Listed again, because the history file of a restore may have been archived only now.
             repository.backUp(effectiveType(request.type(), repository.list()), annotations, progress);
             catalog = repository.list();

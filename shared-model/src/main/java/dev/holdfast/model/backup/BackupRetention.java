@@ -1,6 +1,5 @@
 package dev.holdfast.model.backup;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
@@ -24,8 +23,7 @@ public record BackupRetention(
     public static final Duration DEFAULT_WINDOW = Duration.ofDays(14);
 
     /** Returns whether the declaration chose a policy, which then also applies to backups that Holdfast did not take. */
-    @JsonIgnore
-    public boolean isExplicit() {
+    public boolean explicit() {
         return window.isPresent() || fullBackups.isPresent();
     }
 }

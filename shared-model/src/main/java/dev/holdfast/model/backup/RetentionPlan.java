@@ -76,7 +76,7 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
                 .filter(backup -> backup.integrity() == BackupIntegrity.CLEAN)
                 .findFirst()
                 .ifPresent(kept::add);
-        if (!settings.retention().isExplicit()) {
+        if (!settings.retention().explicit()) {
             keepAdopted(catalog, kept, wal);
         }
         keepHigherTimelines(catalog, history, kept, wal);
@@ -181,7 +181,7 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
                 kept.add(backup);
                 // A restore may have continued from an earlier LSN than the adopted WAL reaches.
                 long end = catalog.wal().stream()
-                        .filter(range -> range.timeline() == backup.timeline() && isAbandoned(catalog, range))
+                        .filter(range -> range.timeline() == backup.timeline() && precedesRestore(catalog, range))
                         .mapToLong(WalRange::lastSegment)
                         .reduce(until, Math::max);
                 wal.add(walFrom(catalog, backup, end));
@@ -189,8 +189,10 @@ public record RetentionPlan(Optional<Backup> base, List<Backup> expired, List<Wa
         }
     }
 
-    private static boolean isAbandoned(BackupCatalog catalog, WalRange range) {
-        return catalog.timeline(range.timeline() + 1).restoredAt().isPresent();
+    private static boolean precedesRestore(BackupCatalog catalog, WalRange range) {
+        return catalog.histories().stream()
+                .anyMatch(history ->
+                        history.id() > range.timeline() && history.restoredAt().isPresent());
     }
 
     private static void keepHigherTimelines(

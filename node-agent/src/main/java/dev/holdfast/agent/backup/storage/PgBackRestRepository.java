@@ -56,6 +56,7 @@ final class PgBackRestRepository implements Repository {
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{16}/([0-9A-F]{24})-[0-9a-f]{40}(\\.\\w+)?");
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
     private static final Pattern LABEL = Pattern.compile("\\d{8}-\\d{6}F(_\\d{8}-\\d{6}[DI])?");
+    private static final Pattern MANIFEST = Pattern.compile("backup\\.manifest(\\.copy)?");
     private static final Pattern ARCHIVE_ID = Pattern.compile("[0-9.]+-\\d+");
     private static final Pattern WAL_DIRECTORY = Pattern.compile("[0-9A-F]{16}");
     private static final Pattern LINE = Pattern.compile("\n");
@@ -77,6 +78,10 @@ final class PgBackRestRepository implements Repository {
 
     /** The timeout of the job applies instead. */
     private static final Duration UNLIMITED = Duration.ofDays(365);
+
+    /** Wraps {@code pgbackrest --no-config repo-put PATH}. pgBackRest prefers the copy to an incomplete result. */
+    private static final String PUT_FROM_COPY =
+            "\"$0\" \"$1\" repo-get --raw --log-level-console=off \"$3.copy\" | \"$0\" \"$@\" --raw";
 
     private static final int MAX_ERROR_LENGTH = 1500;
     private static final int MAX_DEFAULT_PROCESSES = 4;
@@ -453,6 +458,23 @@ final class PgBackRestRepository implements Repository {
     public void annotate(Backup backup, String name, String value)
             throws IOException, PostgresException, InterruptedException {
         query("annotate", "--set=" + backup.label(), "--annotation=" + name + "=" + value);
+    }
+
+    /** pgBackRest 2.55.1 restores from a manifest's copy, but deletes a backup that has only the copy. */
+    @Override
+    public void protectDamaged(BackupCatalog catalog) throws IOException, PostgresException, InterruptedException {
+        for (Backup backup : catalog.backups()) {
+            String directory = backupPath() + "/" + backup.label();
+            if (backup.hasDefect(BackupDefect.Kind.DAMAGED_FILES)
+                    && names(directory, MANIFEST).equals(List.of("backup.manifest.copy"))) {
+                log.warn("Restoring the missing manifest of backup {} from its copy", backup.label());
+                run(
+                        List.of("sh", "-c", PUT_FROM_COPY),
+                        List.of("repo-put", directory + "/backup.manifest"),
+                        UNLIMITED,
+                        _ -> {});
+            }
+        }
     }
 
     @Override

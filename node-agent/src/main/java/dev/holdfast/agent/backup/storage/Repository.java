@@ -101,6 +101,9 @@ public interface Repository {
     /** Sets an annotation, or removes it if the value is empty. */
     void annotate(Backup backup, String name, String value) throws IOException, PostgresException, InterruptedException;
 
+    /** Repairs what the next backup or deletion would otherwise take for a reason to delete a damaged backup. */
+    default void protectDamaged(BackupCatalog catalog) throws IOException, PostgresException, InterruptedException {}
+
     /** Deletes a backup on which no other depends, but not its WAL. */
     void delete(Backup backup) throws IOException, PostgresException, InterruptedException;
 

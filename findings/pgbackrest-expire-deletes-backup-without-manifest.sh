@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# pgBackRest 2.55.1 (Debian 13), with PostgreSQL 18.6 (conda-forge).
+#
+# Expected: expire deletes nothing under a retention that keeps everything, and backup.manifest.copy stands in for a
+# lost backup.manifest, as it does in a restore.
+# Observed: info still lists the backup as usual, and restore succeeds. expire then deletes the backup, and exits with 0.
+#   WARN: backup '...' missing manifest removed from backup.info
+#
+# Needs Debian 12 or later, and micromamba. Fails if the behavior changes.
+set -euo pipefail
+work=$(mktemp -d)
+run() { unshare --user -- "$@"; }
+trap 'run "$work/pg/bin/pg_ctl" -s -D "$work/data" -m immediate stop || true; rm -rf "$work"' EXIT
+cd "$work"
+
+micromamba create -y -q -p "$work/pg" -c conda-forge postgresql=18.6 >/dev/null
+mkdir -p lists/partial repository
+mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' | sed -n 1p)
+echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror trixie main" >sources.list
+apt=(apt-get -qq -o "Dir::Etc::SourceList=$work/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$work/lists"
+  -o "Dir::Cache=$work" -o APT::Sandbox::User=root)
+"${apt[@]}" update
+"${apt[@]}" download pgbackrest=2.55.1-1
+dpkg -x pgbackrest_*.deb package
+
+export PGBACKREST_STANZA=main PGBACKREST_PG1_PATH=$work/data PGBACKREST_PG1_SOCKET_PATH=$work PGBACKREST_PG1_USER=postgres \
+  PGBACKREST_REPO1_PATH=$work/repository PGBACKREST_LOCK_PATH=$work PGBACKREST_LOG_LEVEL_FILE=off \
+  PGBACKREST_REPO1_RETENTION_FULL=9999999
+pgbackrest() { run package/usr/bin/pgbackrest "$@"; }
+run pg/bin/initdb -D data -U postgres -A trust --no-sync >/dev/null
+run pg/bin/pg_ctl -s -D data -l server.log -o "-k $work -c listen_addresses= -c fsync=off" start
+pgbackrest stanza-create
+pgbackrest backup --type=full --start-fast --no-archive-check --repo1-bundle --compress-type=zst
+backup=$(echo repository/backup/main/*F)
+
+rm "$backup/backup.manifest"
+pgbackrest info | grep 'status: ok'
+pgbackrest restore --pg1-path="$work/restored" --type=immediate
+[ -f restored/global/pg_control ]
+pgbackrest expire
+[ ! -e "$backup" ]
+echo "deleted $backup"
