@@ -45,6 +45,18 @@ class BackupCommandsTest {
     }
 
     @Test
+    void deletesBackupWithItsDependents() {
+        cli.on("DELETE /clusters/db/backups/B1?cascade=true&dryRun=true", "{'parameters': {'labels': ['B1', 'B2']}}");
+
+        assertThat(cli.run("backup db --delete B1 --cascade --dry-run")
+                        .assertExit(ExitCode.OK)
+                        .out())
+                .contains("the deletion of backup B1", "B2");
+        cli.run("backup db --cascade").assertExit(ExitCode.USAGE);
+        cli.run("backup db --delete B1 --type full").assertExit(ExitCode.USAGE);
+    }
+
+    @Test
     void listsAndDeletesSnapshots() {
         cli.on("GET /snapshots?cluster=db&limit=6", "{'items': [{'snapshot': 'before', 'label': 'B1'}]}")
                 .on("DELETE /snapshots/db/before", 202, "{'id': 'op'}")

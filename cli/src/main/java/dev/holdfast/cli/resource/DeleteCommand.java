@@ -45,6 +45,9 @@ public final class DeleteCommand implements Runnable {
 
     @Override
     public void run() {
+        if (kind == ResourceKind.BACKUP) {
+            throw CommandException.usage("use `holdfast backup CLUSTER --delete LABEL`");
+        }
         if (kind == ResourceKind.SNAPSHOT) {
             throw CommandException.usage("use `holdfast snapshot CLUSTER NAME --delete`");
         }

@@ -49,12 +49,12 @@ public enum ResourceKind {
             "backups",
             Type.STATE,
             "cluster",
-            "label type completedAt timeline stopLsn BYTES=repositoryBytes snapshot verifiedAt"),
+            "label type integrity completedAt timeline stopLsn BYTES=repositoryBytes snapshot verifiedAt"),
     SNAPSHOT(
             "snapshots",
             Type.STATE,
             "cluster",
-            "NAME=snapshot label completedAt timeline BYTES=repositoryBytes verifiedAt"),
+            "NAME=snapshot label integrity completedAt timeline BYTES=repositoryBytes verifiedAt"),
     OPERATION(
             "operations",
             Type.HISTORY,
