@@ -49,6 +49,22 @@ export function backupActions(status) {
   return backups.length > 0 || !listedAt ? [backUp, verify, restore({ cluster, backups, windows })] : [backUp];
 }
 
+/** The first argument has the repository's name and all of its backups. */
+export function deleteBackup({ cluster, repository, backups }, { label }) {
+  const hasDependents = backups.some(({ dependsOn }) => dependsOn?.includes(label));
+  return {
+    ...STARTS_OPERATION,
+    label: "Delete",
+    subject: label,
+    method: "DELETE",
+    path: `/clusters/${cluster}/backups/${label}?repository=${repository}&cascade=${hasDependents}`,
+    destructive: true,
+    description: `The backup is deleted from the repository${hasDependents ? ", with all that depend on it" : ""}.
+      This cannot be undone, and can shorten the recoverable window.`,
+    preview: ({ parameters }) => `This would delete ${parameters.labels.join(", ")}.`,
+  };
+}
+
 function restore({ cluster, backups, windows }) {
   const snapshots = backups
     .filter((backup) => backup.snapshot)

@@ -80,7 +80,7 @@ async function runDryRun(state, dryRun) {
   const { method, path, headers, preview } = state.action;
   try {
     const body = requestBody(state, true);
-    const result = await request(method, `${path}?dryRun=true`, { body, headers });
+    const result = await request(method, `${path}${path.includes("?") ? "&" : "?"}dryRun=true`, { body, headers });
     Object.assign(dryRun, { preview: preview?.(result, body), passed: true });
   } catch (error) {
     dryRun.error = error instanceof Problem ? error.message : `Could not perform the dry run: ${error.message}.`;

@@ -1,5 +1,5 @@
-import { backupActions } from "../actions/backups.js";
-import { actionButtons } from "../actions/dialog.js";
+import { backupActions, deleteBackup } from "../actions/backups.js";
+import { actionButton, actionButtons } from "../actions/dialog.js";
 import { jobProgress, operationTable } from "../components/operations.js";
 import { pausedRestore } from "../components/paused-restore.js";
 import { recoveryWindows } from "../components/recovery-window.js";
@@ -55,6 +55,8 @@ function details(status, parameters) {
   const { cluster, problems, running, secondRepository: second } = status;
   const recent = query(`/restores?cluster=${cluster}&limit=5`);
   const restores = loaded(recent, ({ items }) => operationTable(items));
+  const firstBackups = ({ backups }) =>
+    paginated(backups.toReversed(), parameters, (page) => backupTable(page, { cluster, repository: "FIRST", backups }));
   return html`
     ${problems.map((problem) => notice("danger", problem))}
     ${recent.data?.items.map(pausedRestore)}
@@ -67,8 +69,8 @@ function details(status, parameters) {
     }
     ${card("Recoverable window", ifListed(status, recoveryWindows))}
     ${card("Repository", repository(status))}
-    ${card("Backups", ifListed(status, ({ backups }) => paginated(backups.toReversed(), parameters, backupTable)))}
-    ${second && secondRepository(second)}
+    ${card("Backups", ifListed(status, firstBackups))}
+    ${second && secondRepository(cluster, second)}
     ${card("Recent restores", restores)}
   `;
 }
@@ -77,11 +79,12 @@ function ifListed(status, render) {
   return status.listedAt ? render(status) : empty("Unknown, because the repository has not been listed.");
 }
 
-function secondRepository(status) {
+function secondRepository(cluster, status) {
+  const secondBackups = ({ backups }) => backupTable(backups.toReversed(), { cluster, repository: "SECOND", backups });
   return html`
     ${card("Second repository", repository(status))}
     ${card("Recoverable window of the second repository", ifListed(status, recoveryWindows))}
-    ${card("Backups in the second repository", ifListed(status, ({ backups }) => backupTable(backups.toReversed())))}
+    ${card("Backups in the second repository", ifListed(status, secondBackups))}
   `;
 }
 
@@ -96,15 +99,21 @@ function repository({ repository: location, archiving, pendingSegments, lastVeri
   });
 }
 
-function verification({ problems, startedAt, restoreDuration }) {
+function verification({ problems, skipped, startedAt, restoreDuration }) {
   const detail =
     problems.length > 0 ? problems.join(" ") : restoreDuration && `Restored in ${formatDuration(restoreDuration)}`;
   return html`
     ${problems.length > 0 ? badge("Failed", "danger") : badge("Passed", "success")} ${ago(startedAt)}${note(detail)}
+    ${note(skipped?.join(" "))}
   `;
 }
 
-function backupTable(backups) {
+function integrity(backup) {
+  const color = { CLEAN: "success", CORRUPT: "danger" }[backup.integrity] ?? "warning";
+  return html`${badge(label(backup.integrity ?? "NOT_CHECKED"), color)}${note(backup.defect?.detail)}`;
+}
+
+function backupTable(backups, source) {
   const columns = {
     Backup: (backup) => html`${backup.label}${note(backup.snapshot && `Snapshot ${backup.snapshot}`)}`,
     Type: (backup) => label(backup.type),
@@ -112,7 +121,9 @@ function backupTable(backups) {
     Size: (backup) => html`
       ${formatBytes(backup.databaseBytes)}${note(`${formatBytes(backup.repositoryBytes)} stored`)}
     `,
+    Integrity: integrity,
     Verified: (backup) => (backup.verifiedAt ? ago(backup.verifiedAt) : "No"),
+    Actions: (backup) => (backup.snapshot ? nothing : actionButton(deleteBackup(source, backup))),
   };
   return table("Backups", backups, columns, {
     key: (backup) => backup.label,

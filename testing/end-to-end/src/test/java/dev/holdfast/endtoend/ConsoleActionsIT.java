@@ -164,6 +164,22 @@ class ConsoleActionsIT {
 
     @Test
     @Tag("system")
+    void deletesBackupAfterNamingWhatIsDeleted() {
+        String path = "/clusters/orders/backups/20260101-080000F?repository=FIRST&cascade=false";
+        control.respondToWrite(path + "&dryRun=true", 200, "{\"parameters\": {\"labels\": [\"20260101-080000F\"]}}");
+        control.respondToWrite(path, 202, "{\"id\": \"op-1\"}");
+        tab.open("backups");
+        assertThat(tab.card("Backups")).containsText("Not checked");
+        tab.button("Delete, 20260101-080000F").click();
+        assertThat(tab.dialog()).containsText("This would delete 20260101-080000F.");
+
+        tab.button("Delete").click();
+
+        await().until(() -> writes(path).size() == 1);
+    }
+
+    @Test
+    @Tag("system")
     void evacuatesRegionAfterImpactPreviewAndOffersFailback() {
         control.accept("/regions/eu/evacuations", """
                 {"impact": {"nodes": 3, "requestsPerSecond": 24.2, "share": 40, "utilization": 61, "withoutRedundancy": ["shop"]}}""");
