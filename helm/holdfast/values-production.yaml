@@ -42,7 +42,7 @@ postgresClusters:
         repository:
           s3: {endpoint: "https://s3.eu-west-1.amazonaws.com", region: eu-west-1, bucket: example-backups}
         schedule: {full: "0 1 * * 0", differential: "0 1 * * 1-6", verification: "0 4 * * 0"}
-        retention: {fullBackups: 4}
+        retention: {window: 28d}
     backupSecrets:
       encryptionKey: {name: orders-backup, key: encryption-key}
       accessKeyId: {name: orders-backup, key: access-key-id}
