@@ -57,8 +57,9 @@ final class AdminSession implements AutoCloseable {
                     session.execute("RESUME");
                 }
             } catch (SQLException e) {
-                // Every error has SQLSTATE 08P01, including those for a database that is unknown or not paused.
-                if (session.isPaused()) {
+                // Every error has SQLSTATE 08P01, so only the message can confirm that the database is not paused.
+                String message = String.valueOf(e.getMessage());
+                if (!message.contains("is not paused") && !message.contains("no such database")) {
                     throw e;
                 }
             }

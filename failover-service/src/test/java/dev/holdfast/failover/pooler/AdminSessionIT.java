@@ -50,6 +50,22 @@ class AdminSessionIT {
         }
     }
 
+    /** PgBouncer 1.18 does not list an unused wildcard database, so the listing cannot show that it is paused. */
+    @Test
+    void rejectedResumeOfAnUnlistedDatabaseIsAFailure() throws Exception {
+        PoolerTarget target = target("localhost", "my-db", Optional.empty());
+        Pooler viewer = new Pooler(
+                target.pooler().address(),
+                PgBouncer.VIEWER,
+                target.pooler().password(),
+                List.of("my-db"),
+                Optional.empty());
+        try (PgBouncer _ = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.empty())) {
+            assertThatThrownBy(() -> AdminSession.resume(new PoolerTarget(viewer, target.instance(), "my-db"), "other"))
+                    .hasMessageContaining("admin access needed");
+        }
+    }
+
     @Test
     void doesNotPauseDuringAServerLogin() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

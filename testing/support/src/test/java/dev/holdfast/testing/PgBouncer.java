@@ -21,6 +21,9 @@ public final class PgBouncer implements AutoCloseable {
     public static final String ADMIN = "admin";
     public static final String ADMIN_PASSWORD = "SECRET-pooler";
 
+    /** A user of the admin console who may only run SHOW. It has the same password. */
+    public static final String VIEWER = "viewer";
+
     private final String host;
     private final int port;
     private final Path directory;
@@ -47,8 +50,11 @@ public final class PgBouncer implements AutoCloseable {
             Files.writeString(directory.resolve("tls.key"), certificate.get().privateKey());
             tls = "client_tls_sslmode = require\nclient_tls_cert_file = tls.crt\nclient_tls_key_file = tls.key";
         }
-        Files.writeString(directory.resolve("users"), "\"%s\" \"%s\"\n".formatted(ADMIN, ADMIN_PASSWORD));
-        Files.writeString(directory.resolve("pgbouncer.ini"), """
+        Files.writeString(
+                directory.resolve("users"),
+                "\"%1$s\" \"%3$s\"\n\"%2$s\" \"%3$s\"\n".formatted(ADMIN, VIEWER, ADMIN_PASSWORD));
+        Files.writeString(
+                directory.resolve("pgbouncer.ini"), """
                 [databases]
                 app = %s dbname=postgres
                 * = %s
@@ -59,9 +65,10 @@ public final class PgBouncer implements AutoCloseable {
                 auth_type = scram-sha-256
                 auth_file = users
                 admin_users = %s
+                stats_users = %s
                 pool_mode = transaction
                 %s
-                """.formatted(server, server, host, port, ADMIN, tls));
+                """.formatted(server, server, host, port, ADMIN, VIEWER, tls));
         process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
