@@ -10,6 +10,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.NodeProblem;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
@@ -37,8 +38,12 @@ public sealed interface BootstrapDecision {
     /** Create a new, empty database on this node. */
     record Create(NodeId node, FencingToken fencingToken) implements BootstrapDecision {}
 
-    /** Start the existing, stopped database. */
-    record Start(NodeId node, FencingToken fencingToken) implements BootstrapDecision {}
+    /**
+     * Start the existing, stopped database.
+     *
+     * @param leased whether the node must first be released from the lease of an earlier record, which nothing renews
+     */
+    record Start(NodeId node, FencingToken fencingToken, boolean leased) implements BootstrapDecision {}
 
     /** Adopt the node as the primary by storing this record. */
     record Adopt(PrimaryRecord record) implements BootstrapDecision {}
@@ -95,8 +100,16 @@ public sealed interface BootstrapDecision {
                     + primaries.stream().map(AgentReport::node).toList() + ")");
         }
         AgentReport primary = primaries.getFirst();
+        Optional<AgentReport> ahead =
+                withData.stream().filter(standby -> isAhead(standby, primary)).findFirst();
+        if (ahead.isPresent()) {
+            return new Wait(ahead.get().node() + " is at " + ahead.get().position() + ", ahead of the primary "
+                    + primary.node() + " at " + primary.position()
+                    + ", and may have the only copy of some writes; make it"
+                    + " the primary, or move its data directory away");
+        }
         if (primary.isDown()) {
-            return new Start(primary.node(), highestToken(reports.values()));
+            return new Start(primary.node(), highestToken(reports.values()), primary.hasLease());
         }
         if (!primary.isPrimary() || verdicts.get(primary.node()) != HealthStatus.HEALTHY) {
             return new Wait("waiting for the observers to report " + primary.node() + " as HEALTHY");
@@ -140,6 +153,24 @@ public sealed interface BootstrapDecision {
             case Adopt adopt -> adopt;
             case Wait waiting -> waiting;
         };
+    }
+
+    /**
+     * Returns whether a standby has WAL that the primary lacks, because a later primary was lost or this one was rolled
+     * back. Following the primary would discard that WAL. A running primary advances, so its report must not be older.
+     */
+    private static boolean isAhead(AgentReport standby, AgentReport primary) {
+        boolean isPositionKnown = primary.isPrimary() || primary.wal().stoppedCleanly();
+        if (!isPositionKnown
+                || standby.role() != Role.STANDBY
+                || standby.upstream().isPresent()) {
+            return false;
+        }
+        WalPosition end = primary.position();
+        return standby.position().timeline() > end.timeline()
+                || (standby.position().timeline() == end.timeline()
+                        && end.flushed().isBefore(standby.position().flushed())
+                        && (primary.isDown() || primary.age().compareTo(standby.age()) <= 0));
     }
 
     /** Returns a token that every agent accepts. Using it does not increase it, so commands can be repeated. */
@@ -225,7 +256,8 @@ public sealed interface BootstrapDecision {
     default Optional<NodeCommand> command(Map<String, String> parameters) {
         return switch (this) {
             case Create create -> Optional.of(new NodeCommand.Create(create.node(), create.fencingToken(), parameters));
-            case Start start -> Optional.of(new NodeCommand.Resume(start.node(), start.fencingToken()));
+            case Start(var node, var token, var leased) ->
+                Optional.of(leased ? new NodeCommand.Release(node, token) : new NodeCommand.Resume(node, token));
             case Adopt _ -> Optional.empty();
             case Wait _ -> Optional.empty();
         };

@@ -9,13 +9,18 @@ import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the bootstrap of clusters whose agents have accepted commands before: redeclared, or in a restored store. */
 class BootstrapDecisionTest {
@@ -74,6 +79,30 @@ class BootstrapDecisionTest {
                 .isInstanceOfSatisfying(
                         BootstrapDecision.Wait.class,
                         waiting -> assertThat(waiting.reason()).contains("b is unmounted"));
+    }
+
+    /** The agent does not start a server whose lease has expired, and without a record nothing renews it. */
+    @Test
+    void releasesStoppedAsyncPrimaryFromItsLease() {
+        failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(7, 40));
+        failoverScenario.exposure = new DataLossExposure(
+                Optional.of(Duration.ZERO), Optional.empty(), List.of(), List.of(), NodeConditions.NONE);
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+
+        assertThat(decide().command()).contains(new NodeCommand.Release(A, new FencingToken(7, 40)));
+    }
+
+    /** The standby followed a later primary that is lost, or the primary was rolled back. */
+    @ParameterizedTest
+    @CsvSource({"2, 90, false", "1, 101, false", "1, 100, true"})
+    void adoptsNoPrimaryThatIsBehindAStandby(int timeline, long flushLsn, boolean adopts) {
+        failoverScenario.reportDisconnected(B, timeline, flushLsn);
+
+        assertThat(decideAdoption())
+                .isInstanceOf(adopts ? BootstrapDecision.Adopt.class : BootstrapDecision.Wait.class);
+
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 100);
+        assertThat(decide()).isInstanceOf(adopts ? BootstrapDecision.Start.class : BootstrapDecision.Wait.class);
     }
 
     private BootstrapDecision decide() {
