@@ -146,6 +146,15 @@ public final class FailoverDecider {
         return new FailoverConditions(snapshot.withFailedPrimary(), rules).automaticFailoverRejection();
     }
 
+    /**
+     * Returns whether the cluster is steady, its primary runs with the desired quorum guaranteed, and every node with a
+     * fresh report follows the primary and awaits no clone.
+     */
+    public boolean isFullyRecovered(FailoverSnapshot snapshot) {
+        return snapshot.record().phase() == FailoverPhase.STEADY
+                && new FailoverConditions(snapshot, rules).isFullyRecovered();
+    }
+
     /** Returns whether an automatic failover would succeed if the primary failed now, and what could be lost. */
     public FailoverReadiness readiness(FailoverSnapshot snapshot) {
         return new ReadinessAssessment(new FailoverConditions(snapshot, rules)).assess();

@@ -43,6 +43,8 @@ final class FailoverReportBuilder {
             EventType.FAILOVER_CANCELLED,
             EventType.FAILOVER_ABORTED,
             EventType.FAILOVER_BLOCKED,
+            EventType.CLUSTER_RESTORED,
+            EventType.CLUSTER_BOOTSTRAPPED,
             EventType.DATA_LOSS_MEASURED,
             EventType.FORMER_PRIMARY_REJOINED,
             EventType.CONSISTENCY_CHECKED,
@@ -171,7 +173,7 @@ final class FailoverReportBuilder {
                 open.add(event);
             } else if (type == EventType.PRIMARY_SUSPECTED) {
                 suspected = Optional.of(event);
-            } else if (type == EventType.PRIMARY_SUSPICION_CLEARED) {
+            } else if (type == EventType.PRIMARY_SUSPICION_CLEARED || type == EventType.CLUSTER_RESTORED) {
                 suspected = Optional.empty();
             }
         }
@@ -190,7 +192,8 @@ final class FailoverReportBuilder {
                         : Optional.empty();
             case FAILOVER_COMPLETED -> Optional.of(State.COMPLETED);
             case FAILOVER_CANCELLED -> Optional.of(State.CANCELLED);
-            case FAILOVER_ABORTED -> Optional.of(State.ABORTED);
+            // A restore or an adoption replaces the record, and its failover with it.
+            case FAILOVER_ABORTED, CLUSTER_RESTORED, CLUSTER_BOOTSTRAPPED -> Optional.of(State.ABORTED);
             default -> Optional.empty();
         };
     }

@@ -10,6 +10,7 @@ import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.PolledStep;
 import dev.holdfast.failover.primary.PrimaryDecisionInput;
@@ -18,6 +19,7 @@ import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.CutoverPlanner;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -37,6 +39,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -200,6 +203,36 @@ final class RestoreCutover {
                     ? PolledStep.succeeded(node.id() + " is the primary.")
                     : Optional.empty();
         });
+    }
+
+    /** Waits until the restored data is served, and every node that responds has a copy. The result names the others. */
+    Optional<StepResult> awaitStandbys() {
+        if (cluster.primary().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<StepResult> restored = requireRestored(cluster.primary());
+        if (restored.orElseThrow().state() != StepState.SUCCEEDED) {
+            return restored;
+        }
+        // Leave half of the freshness period for the decision, as for an operator's request.
+        Duration freshness = cluster.cluster()
+                .settings()
+                .failoverPolicy()
+                .orElseThrow()
+                .timing()
+                .freshness();
+        var responses = survey.queryStatus(NodeAddresses.of(cluster.nodes()), freshness.dividedBy(2));
+        FailoverSnapshot snapshot =
+                store.read(view -> PrimaryDecisionInput.of(view, cluster, survey.toDecisionReports(responses))
+                        .toSnapshot(cluster.primary().orElseThrow()));
+        if (!new FailoverDecider().isFullyRecovered(snapshot)) {
+            return Optional.empty();
+        }
+        return PolledStep.succeeded("The cluster accepts writes."
+                + (responses.errors().isEmpty()
+                        ? ""
+                        : " The agents of " + new TreeSet<>(responses.errors().keySet())
+                                + " did not respond; these nodes are cloned when they return."));
     }
 
     /** Hands the unchanged data back to the failover controller, which starts the old primary or replaces it. */

@@ -138,11 +138,10 @@ final class RestoreRules implements OperationRules<StepCall> {
                         .withNeeded(hasSucceeded(RestoreOperations.INSTALL));
             case RestoreOperations.AWAIT_STANDBYS ->
                 onNode(
-                                step,
-                                "Cloning the standbys. Commits wait for the synchronous ones.",
-                                LONG_TIMEOUT,
-                                _ -> awaitStandbys())
-                        .withOptional(true);
+                        step,
+                        "Cloning the standbys. Commits wait for the synchronous ones.",
+                        LONG_TIMEOUT,
+                        _ -> cutover().awaitStandbys());
             case DISCARD ->
                 onNode(step, "Deleting the restored data.", CUTOVER_TIMEOUT, this::discard)
                         .withOptional(true);
@@ -272,14 +271,6 @@ final class RestoreRules implements OperationRules<StepCall> {
         return status.state() == JobStatus.State.CANCELED
                 ? PolledStep.succeeded("Deleted the recovered copy.")
                 : JobClient.toResult(node, status);
-    }
-
-    private Optional<StepResult> awaitStandbys() {
-        return cluster.orElseThrow()
-                .primary()
-                .map(stored -> stored.record().primaryState())
-                .filter(state -> state.guaranteed().equals(state.desired()))
-                .flatMap(state -> PolledStep.succeeded("The cluster accepts writes."));
     }
 
     private PolledStep onNode(

@@ -446,6 +446,37 @@ class RestoresApiTest extends RecoveryApiTestBase {
     }
 
     @Test
+    void succeedsOnlyWhenEveryReachableNodeIsCloned() throws Exception {
+        startCluster();
+        agent("c").failingCommands.add(CommandAction.Reinitialize.class);
+        OperationId id = startAndReach("await-standbys");
+        runUntil(
+                () -> !CLUSTERS.primary(db).record().primaryState().guaranteed().guaranteesNothing());
+        AtomicInteger rounds = new AtomicInteger();
+        runUntil(() -> rounds.incrementAndGet() > 15);
+        assertThat(operation(id).state()).isEqualTo(OperationState.RUNNING);
+
+        agent("c").unreachable = true;
+
+        assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(operation(id).outcome().orElseThrow()).contains("[" + db + "-c] did not respond");
+    }
+
+    @Test
+    void failsIfTheRestoredPrimaryNeverServes() throws Exception {
+        startCluster();
+        agents().forEach(agent -> agent.failingCommands.add(CommandAction.Reinitialize.class));
+        OperationId id = startAndReach("await-standbys");
+        agent("b").crash();
+
+        skipTime(Duration.ofDays(3));
+        fastForwardUntil(() -> operation(id).state().isFinal());
+
+        assertThat(stateOf(id, "await-standbys")).isEqualTo(StepState.FAILED);
+        assertThat(operation(id).state()).isEqualTo(OperationState.FAILED);
+    }
+
+    @Test
     void doesNotReportSuccessIfClusterIsDeclaredAgainDuringCutover() throws Exception {
         startCluster();
         CLUSTERS.setVerdict(db, agent("b").node, HealthStatus.UNHEALTHY);

@@ -128,6 +128,19 @@ class FailoverReportBuilderTest {
                 .containsExactly("detect", "fence", "promote", "verify", "recover");
     }
 
+    @Test
+    void restoreEndsABlockedFailover() {
+        event(0, EventType.FAILOVER_STARTED, 2, "a", Map.of());
+        event(1000, EventType.FAILOVER_BLOCKED, 2, "a", Map.of());
+        event(2000, EventType.CLUSTER_RESTORED, 4, "b", Map.of());
+        event(3000, EventType.FAILOVER_STARTED, 5, "b", Map.of());
+        event(4000, EventType.FAILOVER_COMPLETED, 5, "c", Map.of());
+
+        assertThat(FailoverReportBuilder.fromEvents(events))
+                .extracting(FailoverReport::state)
+                .containsExactly(FailoverReport.State.COMPLETED, FailoverReport.State.ABORTED);
+    }
+
     private void lossyPromotion(long atMillis, long epoch, String primary) {
         event(atMillis, EventType.FAILOVER_PROMOTING, epoch, primary, Map.of("dataLossSummary", "70 bytes and more"));
     }
