@@ -3,12 +3,14 @@ package dev.holdfast.simulation;
 import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.simulation.SimulatedNode.Row;
 import java.util.ArrayList;
@@ -32,11 +34,15 @@ final class FailoverInvariants {
     private final List<AcknowledgedWrite> acknowledged = new ArrayList<>();
     private final Map<NodeId, FencingToken> accepted = new HashMap<>();
     private final Map<Long, NodeId> promotedIn = new HashMap<>();
+    private final Map<Long, Set<Boolean>> poolerPausesIn = new HashMap<>();
+    private final Set<Long> journaledPoolerPauses = new HashSet<>();
     private long latestGeneration;
     private Optional<SimulatedNode> lastToAcknowledge = Optional.empty();
     long lastAcknowledgmentAt;
     int failovers;
     int lostWrites;
+    int discardedWrites;
+    int imports;
 
     /** A manual change has voided the durability guarantee, and the controller has not yet declared it restored. */
     boolean guaranteeVoided;
@@ -78,14 +84,20 @@ final class FailoverInvariants {
     }
 
     void onStored(PrimaryRecord before, PrimaryRecord after) {
-        if (after.fencingToken().step() != before.fencingToken().step() + 1
+        boolean adopts = isBlockedBy(before, Rejection.Code.STALE_RECORD)
+                && after.blocked().isEmpty();
+        if (adopts) {
+            requireTokenAboveAllAgents(after);
+        } else if (after.fencingToken().step() != before.fencingToken().step() + 1
                 || after.fencingToken().epoch() < before.fencingToken().epoch()) {
             throw new InvariantViolation("the fencing token did not increase correctly: " + before.fencingToken() + ", "
                     + after.fencingToken());
         }
-        boolean begins = after.phase() == FailoverPhase.FENCING && before.phase() != FailoverPhase.FENCING;
+        boolean begins = (after.phase() == FailoverPhase.FENCING && before.phase() != FailoverPhase.FENCING)
+                || (isBlockedBy(after, Rejection.Code.RESTORE_IN_PROGRESS)
+                        && !after.blocked().equals(before.blocked()));
         if (begins && after.fencingToken().epoch() == before.fencingToken().epoch()) {
-            throw new InvariantViolation("a failover started without a new epoch: " + after);
+            throw new InvariantViolation("a failover or a cutover started without a new epoch: " + after);
         }
         boolean designates = after.phase() == FailoverPhase.PROMOTING && before.phase() != FailoverPhase.PROMOTING;
         if (designates) {
@@ -104,6 +116,65 @@ final class FailoverInvariants {
         requireGuaranteeHolds(after);
     }
 
+    private static boolean isBlockedBy(PrimaryRecord record, Rejection.Code code) {
+        return record.blocked().filter(rejection -> rejection.code() == code).isPresent();
+    }
+
+    private void requireTokenAboveAllAgents(PrimaryRecord record) {
+        for (SimulatedNode node : world.nodes) {
+            if (record.fencingToken().epoch() <= node.accepted().epoch()) {
+                throw new InvariantViolation("the adopted token " + record.fencingToken()
+                        + " does not supersede the token " + node.accepted() + " of " + node.name);
+            }
+        }
+    }
+
+    /** The new store may use the epochs again that no agent has seen. */
+    void onImported(PrimaryRecord record) {
+        imports++;
+        poolerPausesIn.clear();
+        journaledPoolerPauses.clear();
+        if (record.primaryState().confirmed()) {
+            requireEveryAcknowledgedWrite(world.node(record.primaryState().primary()), "is imported as the primary");
+        }
+    }
+
+    /** A restore discards the writes after its target on purpose. No other server may be running as a primary. */
+    void onInstalled(SimulatedNode restored) {
+        for (SimulatedNode node : world.nodes) {
+            if (node != restored && node.role == Role.PRIMARY && node.postgres != Postgres.FENCED) {
+                throw new InvariantViolation(
+                        restored.name + " installs restored data, but " + node.name + " is " + node.postgres);
+            }
+        }
+        int before = acknowledged.size();
+        acknowledged.removeIf(write -> !restored.hasRow(write.row(), write.end()));
+        discardedWrites += before - acknowledged.size();
+    }
+
+    void onPoolerPauseEnded(long epoch, boolean confirmed) {
+        poolerPausesIn.computeIfAbsent(epoch, _ -> new HashSet<>()).add(confirmed);
+    }
+
+    /** Only a switchover uses a fast shutdown. */
+    void onSent(NodeCommand command) {
+        if (world.options.withOperator()
+                && command instanceof NodeCommand.Fence fence
+                && fence.mode() == NodeCommand.ShutdownMode.FAST
+                && !poolerPausesIn.containsKey(fence.fencingToken().epoch())) {
+            throw new InvariantViolation(
+                    "a switchover stops the primary before it has tried to pause the poolers: " + fence);
+        }
+    }
+
+    private void requireNewPoolerPauseResult(FailoverEvent event) {
+        long epoch = Long.parseLong(event.evidence().get("epoch"));
+        if (!poolerPausesIn.getOrDefault(epoch, Set.of()).contains(event.type() == EventType.POOLERS_PAUSED)
+                || !journaledPoolerPauses.add(epoch)) {
+            throw new InvariantViolation("no pause had this result, or it was journaled twice: " + event);
+        }
+    }
+
     /** Async mode: acknowledged writes that the candidate lacks are lost and must be reported. */
     private void recordLostWrites(SimulatedNode candidate, long epoch) {
         List<AcknowledgedWrite> lost = acknowledged.stream()
@@ -117,6 +188,9 @@ final class FailoverInvariants {
     /** Checks that each data loss is reported once and is not understated. */
     void onEvent(FailoverEvent event) {
         guaranteeVoided &= event.type() != EventType.DURABILITY_RESTORED;
+        if (event.type() == EventType.POOLERS_PAUSED || event.type() == EventType.POOLER_PAUSE_FAILED) {
+            requireNewPoolerPauseResult(event);
+        }
         if (event.type() != EventType.DATA_LOSS_MEASURED) {
             return;
         }
@@ -152,6 +226,7 @@ final class FailoverInvariants {
         PrimaryRecord record = world.store.record();
         SimulatedNode primary = world.node(record.primaryState().primary());
         if (record.primaryState().confirmed()
+                && !isBlockedBy(record, Rejection.Code.RESTORE_IN_PROGRESS)
                 && primary.role == Role.PRIMARY
                 && primary.postgres == Postgres.RUNNING
                 && !primary.impliesGuarantee(record.primaryState().guaranteed())) {
@@ -190,7 +265,9 @@ final class FailoverInvariants {
      */
     private void requireGuaranteeHolds(PrimaryRecord record) {
         SyncQuorum guarantee = record.primaryState().guaranteed();
-        if (guarantee.guaranteesNothing() || guaranteeVoided) {
+        if (guarantee.guaranteesNothing()
+                || guaranteeVoided
+                || isBlockedBy(record, Rejection.Code.RESTORE_IN_PROGRESS)) {
             return;
         }
         List<SimulatedNode> standbys =

@@ -4,15 +4,19 @@ import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot.PoolerPauseResult;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A simulated failover-service replica that uses the production decider. Between any two steps it may stall, or crash
@@ -33,6 +37,8 @@ final class SimulatedController {
     private final FailoverDecider decider;
     private final Map<NodeId, ReceivedReport> receivedReports = new HashMap<>();
     private Optional<WriteVerification> verification = Optional.empty();
+    private long pausingEpoch;
+    private Optional<PoolerPauseResult> poolerPause = Optional.empty();
     long stalledUntil;
     private long incarnation;
     private int stepsUntilCrash = NEVER;
@@ -59,6 +65,9 @@ final class SimulatedController {
         if (world.now() >= stalledUntil) {
             poll();
             decide();
+            if (world.options.withOperator() && world.store.canRespondTo(name)) {
+                world.operator.runOn(this);
+            }
         }
         scheduleTick(INTERVAL + world.random.nextInt(20));
     }
@@ -73,12 +82,19 @@ final class SimulatedController {
         stepsUntilCrash = NEVER;
     }
 
+    void crashFor(long duration) {
+        downtime = duration;
+        crash();
+    }
+
     private void crash() {
         world.trace.log(() -> name + " crashes for " + downtime + " ms");
         incarnation++;
         crashed = true;
         receivedReports.clear();
         verification = Optional.empty();
+        pausingEpoch = 0;
+        poolerPause = Optional.empty();
         scheduleTick(downtime);
     }
 
@@ -140,6 +156,53 @@ final class SimulatedController {
         });
     }
 
+    /** Runs the work as one step, if the store can be reached then. */
+    void inTransaction(Runnable work) {
+        step(1 + world.random.nextInt(4), () -> {
+            if (world.store.canReceiveFrom(name)) {
+                work.run();
+            }
+        });
+    }
+
+    /** Stores the decision on a request, or returns its rejection. Call it in a transaction. */
+    Optional<Rejection> submit(OperatorRequest request) {
+        FailoverDecision decision = decider.decide(
+                snapshot(world.store.record()).withReports(freshReports()).withRequest(Optional.of(request)));
+        if (decision.rejection().isEmpty()) {
+            world.store.put(name, decision);
+        }
+        return decision.rejection();
+    }
+
+    /** Returns the reports of the agents that would respond to a query. */
+    Map<NodeId, AgentReport> freshReports() {
+        Map<NodeId, AgentReport> reports =
+                new HashMap<>(snapshot(world.store.record()).reports());
+        reports.values()
+                .removeIf(report -> report.age().compareTo(world.policy.timing().freshness()) > 0);
+        return reports;
+    }
+
+    /** Runs a command on the node's agent. If the response is that it is done, runs {@code onDone} in a transaction. */
+    void call(SimulatedNode node, BooleanSupplier command, Runnable onDone) {
+        long expectedIncarnation = incarnation;
+        step(
+                0,
+                () -> world.network.send(
+                        name,
+                        node.name,
+                        () -> node.runOnAgent(() -> {
+                            if (command.getAsBoolean()) {
+                                world.network.send(node.name, name, () -> {
+                                    if (expectedIncarnation == incarnation) {
+                                        inTransaction(onDone);
+                                    }
+                                });
+                            }
+                        })));
+    }
+
     private void clearRequest(FailoverSnapshot snapshot) {
         if (snapshot.request().isPresent() && world.store.request.equals(snapshot.request())) {
             world.store.request = Optional.empty();
@@ -168,11 +231,11 @@ final class SimulatedController {
                 Optional.empty(),
                 true,
                 Optional.empty(),
-                false,
-                Optional.empty());
+                world.options.withOperator(),
+                poolerPause);
     }
 
-    private void send(List<NodeCommand> commands) {
+    void send(List<NodeCommand> commands) {
         commands.forEach(command -> step(0, () -> send(command)));
     }
 
@@ -181,6 +244,11 @@ final class SimulatedController {
             verify(command);
             return;
         }
+        if (command instanceof NodeCommand.PausePoolers) {
+            pausePoolers(command.fencingToken().epoch());
+            return;
+        }
+        world.invariants.onSent(command);
         SimulatedNode node = world.node(command.node());
         long requestedAt = world.now();
         long expectedIncarnation = incarnation;
@@ -191,6 +259,18 @@ final class SimulatedController {
                     node.execute(command);
                     sendReport(node, requestedAt, expectedIncarnation);
                 }));
+    }
+
+    /** The pause takes a part of the fence timeout, and may fail. Its result is lost if the controller crashes. */
+    private void pausePoolers(long epoch) {
+        if (pausingEpoch != epoch) {
+            pausingEpoch = epoch;
+            step(world.random.nextInt(500), () -> {
+                boolean confirmed = world.random.nextInt(4) > 0;
+                poolerPause = Optional.of(new PoolerPauseResult(epoch, confirmed, confirmed ? "paused" : "not paused"));
+                world.invariants.onPoolerPauseEnded(epoch, confirmed);
+            });
+        }
     }
 
     private void verify(NodeCommand command) {

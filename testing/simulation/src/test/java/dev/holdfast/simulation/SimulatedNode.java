@@ -77,6 +77,14 @@ final class SimulatedNode {
     private final List<DivergedWal> diverged = new ArrayList<>();
     private @Nullable FencingToken clonedBy;
     private @Nullable String lastRestartId;
+    private @Nullable String installedRestore;
+
+    /** A restore has fenced the server, which stays stopped when the machine restarts. */
+    private boolean staysFenced;
+
+    /** A fence has interrupted a rewind or a clone, so only a clone makes the data usable. */
+    private boolean incomplete;
+
     long generation;
 
     // Volatile state.
@@ -278,12 +286,8 @@ final class SimulatedNode {
 
     void execute(NodeCommand order) {
         FencingToken token = order.fencingToken();
-        if (world.options.isStale(token, accepted)) {
-            world.trace.log(() -> name + " rejects " + order + "; its accepted token is " + accepted);
+        if (!accept(token, order)) {
             return;
-        }
-        if (token.compareTo(accepted) > 0) {
-            accepted = token;
         }
         switch (order) {
             case NodeCommand.Create ignored ->
@@ -320,6 +324,70 @@ final class SimulatedNode {
         }
     }
 
+    private boolean accept(FencingToken token, Object command) {
+        if (world.options.isStale(token, accepted)) {
+            world.trace.log(() -> name + " rejects " + command + "; its accepted token is " + accepted);
+            return false;
+        }
+        if (token.compareTo(accepted) > 0) {
+            accepted = token;
+        }
+        return true;
+    }
+
+    /** Returns the first rows of this node's history, as recovered from a backup, followed by a new timeline. */
+    SimulatedRestore.StagedData recover(String restore, int newTimeline) {
+        int end = world.random.nextInt(flushed + 1);
+        List<TimelineStart> starts = new ArrayList<>(history);
+        starts.removeIf(start -> start.at().value() > end || start.timeline() >= newTimeline);
+        starts.add(new TimelineStart(newTimeline, new Lsn(end)));
+        return new SimulatedRestore.StagedData(restore, List.copyOf(wal.subList(0, end)), List.copyOf(starts));
+    }
+
+    /** Stops the server, whatever it is doing. Returns whether the command is done. */
+    boolean fenceForRestore(FencingToken token) {
+        if (!accept(token, "the fence of a restore")) {
+            return false;
+        }
+        if (isResyncing() || promoting) {
+            incomplete = isResyncing();
+            stopPostgres(Postgres.FENCED);
+        }
+        fence(NodeCommand.ShutdownMode.FAST);
+        staysFenced = postgres == Postgres.FENCED;
+        return staysFenced;
+    }
+
+    /** Replaces the data once, and starts it as the primary. Returns whether the command is done. */
+    boolean install(FencingToken token, SimulatedRestore.StagedData data) {
+        if (!accept(token, data.restore())) {
+            return false;
+        }
+        if (!data.restore().equals(installedRestore) && postgres == Postgres.FENCED) {
+            world.trace.log(() -> name + " installs " + data.restore());
+            installedRestore = data.restore();
+            wal.clear();
+            wal.addAll(data.wal());
+            flushed = wal.size();
+            history = data.history();
+            timeline = history.getLast().timeline();
+            role = Role.PRIMARY;
+            upstream = null;
+            detached = false;
+            leased = false;
+            incomplete = false;
+            clonedBy = null;
+            configuredQuorum = SyncQuorum.NONE;
+            generation = world.nextGeneration();
+            world.invariants.onInstalled(this);
+        }
+        if (!data.restore().equals(installedRestore)) {
+            return false;
+        }
+        resume();
+        return postgres == Postgres.RUNNING;
+    }
+
     private void acquireLease(NodeCommand.Lease lease) {
         boolean isPrimary = role == Role.PRIMARY
                 || promoting
@@ -351,7 +419,7 @@ final class SimulatedNode {
     }
 
     private void detach(FencingToken token) {
-        if (role == Role.PRIMARY || promoting || isResyncing()) {
+        if (role == Role.PRIMARY || promoting || hasUnusableData()) {
             return;
         }
         leased = false;
@@ -421,7 +489,7 @@ final class SimulatedNode {
 
     /** Returns whether the data directory is being replaced, so that no decision relies on it. */
     boolean hasUnusableData() {
-        return isResyncing();
+        return isResyncing() || incomplete;
     }
 
     /**
@@ -445,7 +513,7 @@ final class SimulatedNode {
         detached = false;
         preparedEpoch = 0;
         leased = false;
-        if (reclone && !clonedAlready) {
+        if ((reclone && !clonedAlready) || incomplete) {
             resync(source, token, true);
         } else if (role == Role.PRIMARY || isResyncing()) {
             resync(source, token, cloning && isResyncing());
@@ -463,6 +531,8 @@ final class SimulatedNode {
     /** Stops the server, rewinds or clones it, and starts it as a standby of the source. */
     private void resync(SimulatedNode source, FencingToken token, boolean reclone) {
         stopPostgres(Postgres.STARTING);
+        staysFenced = false;
+        incomplete = false;
         role = Role.STANDBY;
         upstream = source;
         taskUpstream = source.id;
@@ -638,6 +708,7 @@ final class SimulatedNode {
 
     private void start() {
         stopPostgres(Postgres.STARTING);
+        staysFenced = false;
         world.trace.log(() -> name + " starts as " + role);
         runLater(
                 100 + world.random.nextInt(150) + (role == Role.PRIMARY ? recoveryDelay : standbyRecoveryDelay),
@@ -712,7 +783,7 @@ final class SimulatedNode {
         leaseUntil = 0; // The lease belonged to the previous boot.
         boolean resyncing = isResyncing();
         NodeId source = taskUpstream;
-        stopPostgres(resyncing ? Postgres.STARTING : Postgres.STOPPED);
+        stopPostgres(resyncing ? Postgres.STARTING : staysFenced ? Postgres.FENCED : Postgres.STOPPED);
         if (resyncing) {
             // An incomplete data directory remains incomplete after the crash.
             taskUpstream = source;

@@ -1,11 +1,14 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.FailoverDecision;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +19,9 @@ import java.util.Optional;
 final class SimulatedStore {
 
     static final String NAME = "store";
+
+    /** Stands for an import, which is the only change that has no decision. */
+    static final EventType IMPORT = EventType.UNKNOWN;
 
     private final SimulationWorld world;
     final SimulatedVerdicts verdicts;
@@ -57,6 +63,24 @@ final class SimulatedStore {
         return record;
     }
 
+    boolean isBlockedBy(Rejection.Code code) {
+        return record.blocked().filter(rejection -> rejection.code() == code).isPresent();
+    }
+
+    /** Replaces the store with one that has only the imported record. */
+    void replaceWith(PrimaryRecord imported) {
+        record = mutated(List.of(IMPORT), imported);
+        request = Optional.empty();
+        world.invariants.onImported(record);
+    }
+
+    private PrimaryRecord mutated(List<EventType> types, PrimaryRecord next) {
+        return world.options
+                .mutation()
+                .map(defect -> defect.apply(types, record, next))
+                .orElse(next);
+    }
+
     /** Stores the decision's record by compare-and-set, and returns whether that succeeded. */
     boolean put(String controller, FailoverDecision decision) {
         if (!canReceiveFrom(controller)
@@ -64,7 +88,7 @@ final class SimulatedStore {
             return false;
         }
         PrimaryRecord before = record;
-        record = decision.record();
+        record = mutated(decision.events().stream().map(FailoverEvent::type).toList(), decision.record());
         decision.events()
                 .forEach(event ->
                         world.trace.log(() -> controller + " decides: " + event.message() + " " + event.evidence()));

@@ -13,9 +13,16 @@ import java.util.Optional;
  * @param durability the initial durability; random if empty
  * @param changesDurability whether the durability changes occasionally, and agents crash while their servers keep
  *     running
+ * @param withOperator whether the cluster has poolers, and a {@link SimulatedOperator} acts on it
+ * @param mutation a defect in the record that one transition stores
  */
 record SimulationOptions(
-        FailoverSafetyRules rules, TokenCheck check, Optional<Durability> durability, boolean changesDurability) {
+        FailoverSafetyRules rules,
+        TokenCheck check,
+        Optional<Durability> durability,
+        boolean changesDurability,
+        boolean withOperator,
+        Optional<BrokenTransition> mutation) {
 
     static final SimulationOptions DEFAULT =
             new SimulationOptions(FailoverSafetyRules.DEFAULT, TokenCheck.EPOCH_AND_STEP);
@@ -29,6 +36,16 @@ record SimulationOptions(
     /** Creates options with a fixed durability, which is quorum for most seeds. */
     SimulationOptions(FailoverSafetyRules rules, TokenCheck check) {
         this(rules, check, Optional.empty(), false);
+    }
+
+    SimulationOptions(
+            FailoverSafetyRules rules, TokenCheck check, Optional<Durability> durability, boolean changesDurability) {
+        this(rules, check, durability, changesDurability, false, Optional.empty());
+    }
+
+    /** Returns these options with restores, imports and poolers. */
+    SimulationOptions andOperator(Optional<BrokenTransition> defect) {
+        return new SimulationOptions(rules, check, durability, changesDurability, true, defect);
     }
 
     enum TokenCheck {

@@ -63,6 +63,7 @@ final class SimulationWorld {
     final List<SimulatedObserver> observers = new ArrayList<>();
     final SimulatedStore store;
     final FailoverInvariants invariants;
+    final SimulatedOperator operator;
     private final Map<NodeId, SimulatedNode> byId = new HashMap<>();
     final Map<NodeId, HealthStatus> falseVerdicts = new HashMap<>();
     private long lastGeneration;
@@ -108,6 +109,7 @@ final class SimulationWorld {
             }
         }
         this.invariants = new FailoverInvariants(this);
+        this.operator = new SimulatedOperator(this);
         SyncQuorum desired = async ? SyncQuorum.NONE : new SyncQuorum(k, standbys);
         this.store = new SimulatedStore(
                 this, PrimaryRecord.initial(nodes.getFirst().id, 1, desired, Instant.ofEpochMilli(0)));
@@ -171,9 +173,11 @@ final class SimulationWorld {
         faultInjector.start();
         MaintenanceRequestGenerator generator = new MaintenanceRequestGenerator(this);
         generator.start();
+        operator.start();
         runUntil(FAULT_PERIOD);
         faultInjector.stop();
         generator.stop();
+        operator.stop();
         runUntilHealthy();
     }
 
@@ -183,6 +187,9 @@ final class SimulationWorld {
             runUntil(now() + 500);
             if (isHealthy(healedAt)) {
                 trace.log(() -> "the cluster is healthy");
+                return;
+            }
+            if (operator.mustChoosePrimary() && now() > healedAt + 2 * FAULT_PERIOD) {
                 return;
             }
         }
@@ -332,6 +339,7 @@ final class SimulationWorld {
         PrimaryRecord record = store.record();
         SimulatedNode primary = node(record.primaryState().primary());
         return record.phase() == FailoverPhase.STEADY
+                && !operator.isRestoring()
                 && invariants.lastAcknowledgmentAt > Math.max(healedAt, now() - 400)
                 && primary.role == Role.PRIMARY
                 && primary.couldAcknowledge()
