@@ -9,6 +9,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -58,9 +59,11 @@ final class InstanceDirectory {
 
     /** Returns when termination was requested, or empty if it was not. */
     Optional<Instant> terminationRequestedAt() throws IOException {
-        return Files.exists(terminationMarker())
-                ? Optional.of(Files.getLastModifiedTime(terminationMarker()).toInstant())
-                : Optional.empty();
+        try {
+            return Optional.of(Files.getLastModifiedTime(terminationMarker()).toInstant());
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
     }
 
     /** Records the termination in an empty file, which works even if the instance has filled the disk. */
@@ -95,11 +98,10 @@ final class InstanceDirectory {
 
     private <T> Optional<T> read(String name, Class<T> type) throws IOException {
         Path file = directory.resolve(name);
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
         try {
             return Optional.of(JSON.readValue(Files.readString(file), type));
+        } catch (NoSuchFileException e) {
+            return Optional.empty(); // Files.exists is also false if the file cannot be accessed.
         } catch (JacksonException e) {
             throw new IOException("Cannot parse " + file + ": " + e.getMessage(), e);
         }

@@ -49,6 +49,7 @@ public final class InstanceManager implements AutoCloseable {
      *
      * @param directory contains one directory per instance and nothing else
      * @param stopWithAgent whether {@link #close} stops their processes
+     * @throws IOException if the state of an instance cannot be read; its files and processes are left as they are
      */
     public InstanceManager(Path directory, InstanceContext context, boolean stopWithAgent) throws IOException {
         this.directory = directory;
@@ -57,7 +58,11 @@ public final class InstanceManager implements AutoCloseable {
         Files.createDirectories(directory);
         try (Stream<Path> found = Files.list(directory)) {
             for (Path each : found.toList()) {
-                adopt(new InstanceDirectory(each));
+                if (Files.isRegularFile(each)) {
+                    log.warn("Ignoring {}, which is not the directory of an instance", each);
+                } else {
+                    adopt(new InstanceDirectory(each));
+                }
             }
         }
     }
@@ -65,6 +70,11 @@ public final class InstanceManager implements AutoCloseable {
     private void adopt(InstanceDirectory found) throws IOException {
         if (found.spec().isPresent() || found.terminationRequestedAt().isPresent()) {
             instances.put(found.id(), new SupervisedInstance(found, context));
+        } else if (found.lastStart()
+                .filter(start -> start.processes().hasSurvivors(context.bootId(), found.outputFile()))
+                .isPresent()) {
+            throw new IOException("Instance " + found.id() + " is running, but its spec.json is missing from "
+                    + directory + "; restore the file, or stop the instance's processes");
         } else {
             found.delete(); // The agent was killed while creating or deleting the instance.
         }

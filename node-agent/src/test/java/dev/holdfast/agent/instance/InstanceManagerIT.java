@@ -44,6 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with real processes (shell scripts) and a simulated clock. */
 class InstanceManagerIT {
@@ -282,6 +284,28 @@ class InstanceManagerIT {
 
         assertThat(process(2).isAlive()).isTrue();
         assertThat(report().restarts()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"missing", "inaccessible", "damaged"})
+    void deletesNothingIfTheSpecOfARunningInstanceCannotBeRead(String fault) throws Exception {
+        agent.run(ID, spec(SERVER));
+        ProcessHandle process = process(0);
+        Path instance = directory.resolve("instances").resolve(ID.value());
+        Path spec = instance.resolve("spec.json");
+        Files.delete(spec);
+        switch (fault) {
+            // Unlike a permission, a loop also stops root.
+            case "inaccessible" -> Files.createSymbolicLink(spec, spec);
+            case "damaged" -> Files.writeString(spec, "{");
+            default -> {}
+        }
+
+        assertThatThrownBy(this::startAgent).isInstanceOf(IOException.class).hasMessageContaining("spec.json");
+
+        assertThat(instance.resolve("home")).isDirectory();
+        assertThat(directory.resolve("artifacts")).isNotEmptyDirectory();
+        assertThat(process.isAlive()).isTrue();
     }
 
     @Test
