@@ -9821,6 +9821,13 @@ components:
         status:
           type: "string"
           description: "Human-readable progress or result."
+        remainingPrimaries:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters whose primaries should have left the region, but have not."
         since:
           type: "string"
           format: "date-time"
@@ -10712,6 +10719,12 @@ components:
           items:
             $ref: "#/components/schemas/GatewayTrafficViewForwarded"
           description: "Request counters by cluster and region since the gateway started."
+        unforwarded:
+          type: "object"
+          additionalProperties:
+            type: "integer"
+            format: "int64"
+          description: "Requests that reached no node since the gateway started, by cluster. None was available or had capacity."
         distances:
           type: "array"
           items:
@@ -13288,6 +13301,7 @@ components:
           - "LEASE_NOT_EXPIRED"
           - "NOT_FENCED"
           - "LAG_ABOVE_MAXIMUM"
+          - "SLOTS_NOT_SYNCHRONIZED"
           - "VERIFICATION_FAILED"
           - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
@@ -15630,6 +15644,9 @@ components:
           type: "integer"
           format: "int32"
           description: "Number of nodes to which this gateway routes, directly or through regional gateways."
+        down:
+          type: "boolean"
+          description: "Whether the cluster has routes, but no node that is eligible for traffic."
         panic:
           type: "boolean"
           description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."

@@ -523,6 +523,7 @@ EvacuationRequest:
   reason: Reason, recorded in the journal.
 
 EvacuationView:
+  remainingPrimaries: Clusters whose primaries should have left the region, but have not.
   id: Evacuation ID.
   region: Region ID.
   cause: >-
@@ -734,6 +735,7 @@ GatewayTrafficView:
   global: Whether this gateway routes to regional gateways, which count the same requests again.
   region: Region of this gateway, if configured.
   forwarded: Request counters by cluster and region since the gateway started.
+  unforwarded: Requests that reached no node since the gateway started, by cluster. None was available or had capacity.
   distances: Connection measurements by region.
   startedAt: Start time of the gateway. Counters are comparable only between responses with the same value.
 
@@ -1680,6 +1682,7 @@ StatusViewClusterStatus:
   nodes: Number of nodes.
   healthy: Number of healthy nodes.
   takingTraffic: Number of nodes to which this gateway routes, directly or through regional gateways.
+  down: Whether the cluster has routes, but no node that is eligible for traffic.
   panic: Whether so few nodes are available that this gateway routes to all of them, regardless of health.
   primary: Primary state of an active-passive cluster.
   spares: Spare state of an N+1 cluster.

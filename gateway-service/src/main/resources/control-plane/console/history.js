@@ -60,16 +60,23 @@ function onTraffic(traffic) {
   if (recent && traffic.startedAt !== previous.startedAt) {
     return;
   }
-  rates = recent ? ratesBetween(previous.forwarded, traffic.forwarded, elapsed) : [];
+  rates = recent ? ratesBetween(countersOf(previous), countersOf(traffic), elapsed) : [];
   previous = { ...traffic, time };
   for (const [cluster, regions] of Map.groupBy(rates, (rate) => rate.cluster)) {
     const rate = sum(regions, "responses");
+    const forwarded = sum(regions.filter(({ region }) => region), "responses");
     recordSample(`traffic/${cluster}`, {
       rate,
       errors: rate > 0 ? (100 * sum(regions, "errors")) / rate : null,
-      latency: rate > 0 ? sum(regions, "latency") / rate : null,
+      latency: forwarded > 0 ? sum(regions, "latency") / forwarded : null,
     });
   }
+}
+
+/** Requests that reached no node count as errors without a region. */
+function countersOf({ forwarded, unforwarded = {} }) {
+  const failed = ([cluster, count]) => ({ cluster, responses: count, errors: count, totalLatency: "0s" });
+  return [...forwarded, ...Object.entries(unforwarded).map(failed)];
 }
 
 function ratesBetween(before, after, elapsed) {

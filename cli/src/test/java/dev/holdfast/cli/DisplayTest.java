@@ -33,7 +33,7 @@ class DisplayTest {
                  'phase': 'SERVING', 'takesTraffic': true, 'region': 'eu', 'zone': 'b', 'address': 'h2:5432'},
                 {'id': 'db-3', 'role': 'STANDBY', 'health': 'UNHEALTHY', 'adminState': 'DRAINING', 'phase': 'SERVING',
                  'takesTraffic': false, 'region': 'eu', 'zone': 'b', 'address': 'h3:5432'}]},
-              {'id': 'web', 'nodes': 0, 'healthy': 0, 'members': []}]}""";
+              {'id': 'web', 'nodes': 0, 'healthy': 0, 'down': true, 'members': []}]}""";
 
     private static String event(int revision) {
         return "{'revision':" + revision + ",'at':'2026-03-01T12:00:00.123456Z','type':'T','message':'m" + revision
@@ -62,6 +62,7 @@ class DisplayTest {
                 Warning: durability is at risk: fsync is off
 
                 Cluster web: 0 of 0 nodes healthy
+                Warning: no node is serving, so its requests fail
 
                 ALERT   SEVERITY   RULE        STARTED-AT   SUMMARY
                 7       WARNING    NODE_DOWN   -            db-3 is down.
@@ -88,6 +89,7 @@ class DisplayTest {
         Result result = cli.run("status db").assertExit(ExitCode.OK);
 
         assertThat(result.out()).contains("h2:5432   unknown\n").doesNotContain("Cluster web", "No alerts");
+        assertThat(result.out()).contains("alerts are unknown and the health of nodes may be outdated");
         assertThat(result.err()).contains("warning: cannot show replication: Down", "warning: cannot show alerts");
         cli.run("status other").assertExit(ExitCode.NOT_FOUND);
     }

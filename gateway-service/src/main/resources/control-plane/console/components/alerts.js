@@ -6,7 +6,7 @@ import { activityList, ago, badge, card, link, note, stateBadge } from "./widget
 const COUNT_LIMIT = 100;
 const ALERTS_SHOWN = 4;
 
-const firingAlerts = () => query(`/alerts?limit=${COUNT_LIMIT}`);
+export const firingAlerts = () => query(`/alerts?limit=${COUNT_LIMIT}`);
 
 const isCritical = (alert) => alert.severity === "CRITICAL";
 

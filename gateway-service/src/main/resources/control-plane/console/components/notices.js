@@ -5,6 +5,7 @@ import { resumeAllFailovers } from "../actions/failovers.js";
 import { formatTime, plural } from "../format.js";
 import { html } from "../libraries.js";
 import { stream } from "../status.js";
+import { firingAlerts } from "./alerts.js";
 import { link, notice } from "./widgets.js";
 
 const MAX_NOTICES = 5;
@@ -25,6 +26,9 @@ export function systemNotices() {
         `The state store or the control services are unreachable. Routing continues with the last known state,
           which is shown here.`,
       ),
+    status.storeReachable &&
+      firingAlerts().error &&
+      notice("warning", "health-service does not respond, so alerts are unknown and the health of nodes may be outdated."),
     status.globalPause &&
       notice(
         "warning",
@@ -50,9 +54,10 @@ export function systemNotices() {
       ];
 }
 
-function outageNotices({ id, primary, spares, panic }) {
+function outageNotices({ id, primary, spares, down, panic }) {
   const name = link("clusters", id);
   return [
+    down && !panic && notice("danger", html`Cluster ${name} has no serving node, so its requests fail.`),
     primary?.blocked && notice("danger", html`The primary of ${name} may be down, and failover is blocked.`),
     spares?.shortfall > 0 && notice("danger", html`Cluster ${name} has too few nodes, and no spare is available.`),
     panic &&

@@ -177,10 +177,12 @@ class ForwardingIT {
 
     @Test
     void returns503WhenNoNodeIsAvailable() {
+        long before = gateway.unforwardedRequests();
         nodes.forEach(gateway::removeNode);
         HttpResponse<String> response = gateway.get("/");
         assertThat(response.statusCode()).isEqualTo(503);
         assertThat(response.body()).contains("no-node-available");
+        await().until(() -> gateway.unforwardedRequests() > before);
     }
 
     @Test

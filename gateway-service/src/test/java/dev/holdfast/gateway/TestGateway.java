@@ -1,6 +1,7 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.client.Credentials;
+import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.feed.FeedTransport;
 import dev.holdfast.gateway.feed.RoutingFeedClient;
@@ -125,6 +126,13 @@ public final class TestGateway implements AutoCloseable {
 
     public NodeActivity activity() {
         return process.shared().getBean(NodeActivity.class);
+    }
+
+    /** Returns the number of requests to any cluster that reached no node. */
+    public long unforwardedRequests() {
+        return process.shared().getBean(GatewayMeters.class).unforwardedRequests().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     /** Returns the total number of in-flight requests to the nodes. */

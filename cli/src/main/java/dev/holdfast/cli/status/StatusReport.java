@@ -21,6 +21,10 @@ final class StatusReport {
         if (!status.path("storeReachable").asBoolean(true)) {
             sections.add("Warning: the store is unreachable, so this is the gateway's last known state.");
         }
+        if (!status.has("alerts")) {
+            sections.add("Warning: health-service does not respond, so alerts are unknown and the health of nodes may"
+                    + " be outdated.");
+        }
         if (status.hasNonNull("globalPause")) {
             sections.add("Warning: automatic failover of all clusters " + describePause(status.path("globalPause")));
         }
@@ -145,6 +149,8 @@ final class StatusReport {
         primary.path("durabilityRisks").forEach(risk -> warnings.add("durability is at risk: " + risk.asString()));
         if (cluster.path("panic").asBoolean(false)) {
             warnings.add("too few nodes are available, so the gateway routes to all of them (panic mode)");
+        } else if (cluster.path("down").asBoolean(false)) {
+            warnings.add("no node is serving, so its requests fail");
         }
         if (cluster.at("/spares/shortfall").asInt(0) > 0) {
             warnings.add("serving nodes are short by " + text(cluster, "spares/shortfall"));

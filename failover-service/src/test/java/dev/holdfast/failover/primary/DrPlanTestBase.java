@@ -307,6 +307,7 @@ abstract class DrPlanTestBase {
                 Optional.empty(),
                 List.of(new GatewayTrafficView.Forwarded(
                         new ClusterId("shop"), new RegionId("us"), responses, errors, Duration.ZERO)),
+                Map.of(),
                 List.of(),
                 Optional.empty());
     }

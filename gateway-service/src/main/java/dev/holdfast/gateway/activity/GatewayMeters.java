@@ -8,8 +8,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 
 /** Data plane metrics. See {@code docs/reference/metrics.md}. */
@@ -32,6 +34,8 @@ public final class GatewayMeters {
 
     private final Map<RejectionKey, Counter> rejections = new ConcurrentHashMap<>();
 
+    private final Map<ClusterId, LongAdder> unforwarded = new ConcurrentHashMap<>();
+
     private record RejectionKey(ClusterId cluster, String reason) {}
 
     private record RequestKey(ClusterId cluster, String node, String outcome) {}
@@ -48,6 +52,18 @@ public final class GatewayMeters {
     /** Records a request that completed without a response from a node. */
     public void recordRequest(ClusterId cluster, String outcome, long nanos) {
         requestTimer(new RequestKey(cluster, NO_NODE, outcome)).record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Counts a request that failed before it was sent to any node, and so is in no node's statistics. */
+    public void recordUnforwarded(ClusterId cluster) {
+        unforwarded.computeIfAbsent(cluster, _ -> new LongAdder()).increment();
+    }
+
+    /** Returns the totals of {@link #recordUnforwarded}. Omits clusters without any. */
+    public Map<ClusterId, Long> unforwardedRequests() {
+        Map<ClusterId, Long> totals = new TreeMap<>();
+        unforwarded.forEach((cluster, count) -> totals.put(cluster, count.sum()));
+        return totals;
     }
 
     private Timer requestTimer(RequestKey key) {
@@ -92,6 +108,7 @@ public final class GatewayMeters {
     public void remove(ClusterId cluster) {
         requests.keySet().removeIf(key -> key.cluster().equals(cluster));
         latencies.remove(cluster);
+        unforwarded.remove(cluster);
         rejections.keySet().removeIf(rejection -> rejection.cluster().equals(cluster));
         remove("cluster", cluster.value());
     }

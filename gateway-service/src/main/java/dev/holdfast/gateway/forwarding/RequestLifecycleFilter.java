@@ -81,6 +81,9 @@ public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
             meters.recordLatency(request.cluster().id(), request.latencyNanos());
         } else {
             meters.recordRequest(request.cluster().id(), outcomeWithoutResponse(request, signal), nanos);
+            if (last == null && signal != SignalType.CANCEL) {
+                meters.recordUnforwarded(request.cluster().id());
+            }
         }
     }
 

@@ -19,7 +19,10 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.store.ReplicaReports;
 import java.nio.file.Path;
@@ -30,7 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class AlertEvaluationTest {
 
@@ -182,6 +190,97 @@ class AlertEvaluationTest {
         assertThat(world.firingRules()).containsExactly(AlertType.CLUSTER_DOWN);
     }
 
+    static Stream<Named<UnaryOperator<Node>>> waysOutOfService() {
+        return Stream.of(
+                Named.of("drained", node -> node.withAdminState(AdminState.DRAINING)),
+                Named.of("joining", node -> node.withSynchronizedIn(Optional.empty())),
+                Named.of("without weight", node -> node.withWeight(0)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("waysOutOfService")
+    void routedClusterIsDownWithoutAServingNode(UnaryOperator<Node> takeOut) {
+        List<Node> serving = serveShop();
+        world.change(
+                change -> change.putNodes(serving.stream().skip(1).map(takeOut).toList()));
+        world.run(60);
+        assertThat(world.firing()).isEmpty();
+
+        world.change(change -> change.put(takeOut.apply(serving.getFirst())));
+        world.run(40);
+
+        assertThat(world.firingRules()).containsExactly(AlertType.CLUSTER_DOWN);
+    }
+
+    @Test
+    void clusterWithoutNodesIsDownUntilItsRoutesNeedNone() {
+        serveShop();
+        world.change(change -> {
+            change.deleteNodes(shop.stream().map(Node::id).toList());
+            return true;
+        });
+        world.run(40);
+        assertThat(world.firing())
+                .extracting(Alert::summary)
+                .containsExactly("Cluster shop cannot serve requests; it has no nodes.");
+
+        changeShop(settings -> settings.withRoutes(List.of()));
+        world.run(15);
+        assertThat(world.firing()).isEmpty();
+    }
+
+    /** Gives the cluster a route, and returns its nodes after they have joined. */
+    private List<Node> serveShop() {
+        changeShop(settings -> settings.withRoutes(List.of(new Route("*", "/"))));
+        return world.change(change -> change.putNodes(shop.stream()
+                .map(node -> node.withSynchronizedIn(Optional.of(0L)))
+                .toList()));
+    }
+
+    private void changeShop(UnaryOperator<ClusterSettings> update) {
+        world.change(change -> {
+            Cluster before = change.cluster(new ClusterId("shop")).orElseThrow();
+            return change.put(new Cluster(before.id(), update.apply(before.settings()), before.version()));
+        });
+    }
+
+    @Test
+    void alertWithoutSignalResolvesOnlyIfItsRuleNoLongerApplies() {
+        Map<String, String> cluster = Signal.labelsOf(new ClusterId("shop"));
+        world.report(
+                new Signal(AlertType.BACKUP_STALE, cluster, 24, "stale"),
+                new Signal(AlertType.CERTIFICATE_EXPIRING, Signal.labelsOf(shop.get(0)), 1, "not seen again"),
+                new Signal(AlertType.CERTIFICATE_EXPIRING, Signal.labelsOf(shop.get(1)), 1, "TLS was turned off"),
+                Signal.of(AlertType.DRILL_OBJECTIVE_MISSED, Map.of(Signal.PLAN, "deleted"), Optional.of("missed")));
+        world.run(70);
+        assertThat(world.firing()).hasSize(4);
+
+        world.setHealth(shop.subList(0, 1), HealthStatus.UNKNOWN);
+        world.report();
+        world.run(600);
+
+        assertThat(world.firing()).extracting(Alert::summary).containsExactly("not seen again");
+    }
+
+    @Test
+    void alertsOfComponentsOutlastTheirReporter() {
+        world.report(
+                Signal.of(AlertType.CONTROL_PLANE_DEGRADED, Map.of(Signal.COMPONENT, "store"), Optional.of("store")),
+                Signal.of(
+                        AlertType.CLUSTER_DOWN,
+                        Map.of(Signal.CLUSTER, "shop", Signal.COMPONENT, "pgbouncer"),
+                        Optional.of("pooler")));
+        world.run(100);
+
+        world.reports.remove("failover");
+        world.run(600);
+        assertThat(world.firing()).extracting(Alert::summary).contains("store", "pooler");
+
+        world.report();
+        world.run(200);
+        assertThat(world.firing()).isEmpty();
+    }
+
     @Test
     void silenceEndsWhileReporterIsDown() {
         world.silence(Map.of(Signal.NODE, "shop-0"), Duration.ofSeconds(100));
@@ -255,7 +354,7 @@ class AlertEvaluationTest {
     }
 
     @Test
-    void alertOutlastsItsReporterButNotItsSignal() {
+    void alertOutlastsItsReporterAndItsSignal() {
         world.report(disk(90));
         world.run(70);
         world.reports.remove("failover");
@@ -263,9 +362,10 @@ class AlertEvaluationTest {
         assertThat(world.firingRules()).containsExactly(AlertType.DISK_SPACE_LOW, AlertType.CONTROL_PLANE_DEGRADED);
 
         world.report();
-        world.run(120);
+        world.run(600);
         assertThat(world.firingRules()).containsExactly(AlertType.DISK_SPACE_LOW);
-        world.run(70);
+        world.report(disk(50));
+        world.run(15);
         assertThat(world.firing()).isEmpty();
     }
 

@@ -108,6 +108,7 @@ class EvacuationReconcilerTest {
                 false,
                 Optional.of(own),
                 List.of(new GatewayTrafficView.Forwarded(SHOP, own, responses, 0, Duration.ZERO)),
+                Map.of(),
                 List.of(),
                 Optional.empty());
     }

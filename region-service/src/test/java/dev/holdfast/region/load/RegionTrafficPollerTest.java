@@ -42,6 +42,7 @@ class RegionTrafficPollerTest {
                         Optional.of(gateway.equals("global") ? US : EU),
                         List.of(new GatewayTrafficView.Forwarded(
                                 SHOP, EU, responses, errors, Duration.ofMillis(20 * responses))),
+                        Map.of(),
                         List.of(new GatewayTrafficView.Distance(
                                 US, Optional.of(Duration.ofMillis(responses)).filter(_ -> errors < 100), errors)),
                         Optional.empty()));

@@ -7,6 +7,7 @@ import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param global whether the gateway forwards to regional gateways, which count the same requests again
  * @param region the gateway's region; empty if it is not configured
  * @param forwarded cumulative counters since the gateway started
+ * @param unforwarded by cluster, the requests since then that reached no node, because none was available or had capacity
  * @param distances measurements for the regions that the gateway has attempted to reach
  * @param startedAt when the gateway started; counters are comparable only between responses with the same value
  */
@@ -22,10 +24,12 @@ public record GatewayTrafficView(
         boolean global,
         Optional<RegionId> region,
         List<Forwarded> forwarded,
+        Map<ClusterId, Long> unforwarded,
         List<Distance> distances,
         Optional<Instant> startedAt) {
 
     public GatewayTrafficView {
+        unforwarded = requireNonNullElse(unforwarded, Map.of());
         distances = requireNonNullElse(distances, List.of());
     }
 

@@ -17,7 +17,7 @@ public enum AlertType {
             Severity.CRITICAL,
             30,
             "cluster-down",
-            "A cluster has no healthy primary or node, or too few standbys to commit."),
+            "A cluster has no healthy primary, no serving node, or too few standbys to commit."),
     REDUNDANCY_LOST(
             Severity.WARNING,
             60,

@@ -213,6 +213,16 @@ public record ClusterState(
                     .orElseGet(() -> !nodes.isEmpty() && nodes.stream().noneMatch(this::mayServe));
         }
 
+        /**
+         * Returns whether the cluster has a route that forwards requests, but no node that takes traffic. Unlike
+         * {@link #unavailable}, this includes a cluster without nodes, and nodes that are joining or have no weight.
+         */
+        public boolean lacksServingNode() {
+            return cluster.settings().routes().stream()
+                            .anyMatch(route -> route.response().isEmpty())
+                    && nodes.stream().noneMatch(this::takesTraffic);
+        }
+
         private boolean lacksPrimary(ClusterPrimary known) {
             NodeId primary = known.record().primaryState().primary();
             return switch (known.record().phase()) {

@@ -139,11 +139,29 @@ class ConsolePagesIT {
         assertThat(page.locator("time-chart canvas")).hasCount(3);
     }
 
+    @Test
+    @Tag("system")
+    void showsRequestsThatReachNoNode() throws IOException {
+        control.publishStatus(FakeStatus.of("", FakeStatus.application("shop", 1, "\"down\": true,")));
+        tab.open("clusters/shop");
+        for (int requests : List.of(10, 30)) {
+            serveTraffic("""
+                    {"startedAt": "2026-01-01T09:00:00Z", "forwarded": [], "unforwarded": {"shop": %d}}""".formatted(requests));
+        }
+
+        assertThat(tab.named(AriaRole.FIGURE, "Errors")).containsText("100%");
+        assertThat(tab.main()).containsText("Cluster shop has no serving node");
+    }
+
     /** Changes the counters, and waits until the console has received them. */
     private void serveCounters(String startedAt, int responses, int errors, String latency) {
         String traffic = """
                 {"startedAt": "2026-01-01T%s:00Z", "forwarded": [
                   {"cluster": "shop", "region": "eu", "responses": %d, "errors": %d, "totalLatency": "%s"}]}""".formatted(startedAt, responses, errors, latency);
+        serveTraffic(traffic);
+    }
+
+    private void serveTraffic(String traffic) {
         page.waitForResponse(
                 response -> response.url().endsWith("/gateway/traffic")
                         && response.text().equals(traffic),
@@ -209,6 +227,7 @@ class ConsolePagesIT {
         control.respond("/alerts", 503, "{}");
         assertThat(tab.link("Alerts unknown")).isVisible();
         assertThat(tab.card("Firing alerts")).containsText("This list may be outdated");
+        assertThat(tab.main()).containsText("the health of nodes may be outdated");
     }
 
     @Test

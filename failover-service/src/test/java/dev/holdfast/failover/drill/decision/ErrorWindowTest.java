@@ -21,7 +21,8 @@ class ErrorWindowTest {
                 Instant.EPOCH.plusSeconds(second),
                 Map.of(
                         "gateway",
-                        new GatewayTrafficView(false, Optional.empty(), List.of(counts), List.of(), Optional.empty())),
+                        new GatewayTrafficView(
+                                false, Optional.empty(), List.of(counts), Map.of(), List.of(), Optional.empty())),
                 true);
     }
 

@@ -6,6 +6,7 @@ import dev.holdfast.api.gateway.GatewayTrafficView.Distance;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
@@ -34,6 +35,7 @@ final class GatewayClustersController {
 
     private final Supplier<ClusterState> state;
     private final NodeActivity activity;
+    private final GatewayMeters meters;
     private final ClusterForwardingRegistry registry;
     private final GatewayLocation location;
     private final Instant startedAt;
@@ -63,11 +65,13 @@ final class GatewayClustersController {
     GatewayClustersController(
             Supplier<ClusterState> state,
             NodeActivity activity,
+            GatewayMeters meters,
             ClusterForwardingRegistry registry,
             GatewayLocation location,
             Instant startedAt) {
         this.state = state;
         this.activity = activity;
+        this.meters = meters;
         this.registry = registry;
         this.location = location;
         this.startedAt = startedAt;
@@ -80,6 +84,7 @@ final class GatewayClustersController {
                 location.global(),
                 location.region(),
                 activity.trafficByRegion(),
+                meters.unforwardedRequests(),
                 location.regionLatencies(),
                 Optional.of(startedAt));
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.control.status.GatewayClustersController.GatewayLocation;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
@@ -50,11 +51,13 @@ public class StatusConfiguration {
             LocalitySettings locality,
             RegionLatencyMonitor monitor,
             NodeActivity activity,
+            GatewayMeters meters,
             ClusterForwardingRegistry registry,
             ApplicationContext context) {
         return new GatewayClustersController(
                 () -> role.routingState(feed.state()),
                 activity,
+                meters,
                 registry,
                 new GatewayLocation(role.isGlobal(), locality.locality().map(Locality::region), monitor),
                 Instant.ofEpochMilli(context.getStartupDate()));

@@ -93,6 +93,7 @@ final class StatusProjection {
                 nodes.size(),
                 count(nodes, node -> node.health() == HealthStatus.HEALTHY),
                 count(nodes, NodeStatus::takesTraffic),
+                snapshot.lacksServingNode(),
                 panic,
                 PrimaryStatus.of(snapshot),
                 SparesStatus.of(snapshot),

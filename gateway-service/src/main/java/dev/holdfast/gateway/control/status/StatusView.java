@@ -72,6 +72,7 @@ public record StatusView(
      *
      * @param healthy the number of nodes that a quorum of observers considers healthy
      * @param takingTraffic the number of nodes that receive requests from this gateway
+     * @param down whether it has routes but no node that is eligible for traffic
      * @param panic whether so few nodes are available that this gateway routes to all of them
      * @param primary the primary of an active-passive cluster, if known
      * @param spares the spares of an N+1 cluster
@@ -84,6 +85,7 @@ public record StatusView(
             int nodes,
             int healthy,
             int takingTraffic,
+            boolean down,
             boolean panic,
             Optional<PrimaryStatus> primary,
             Optional<SparesStatus> spares,
@@ -97,7 +99,7 @@ public record StatusView(
 
         ClusterStatus withMembers(List<NodeStatus> newMembers) {
             return new ClusterStatus(
-                    id, nodes, healthy, takingTraffic, panic, primary, spares, fault, lostDependency, newMembers);
+                    id, nodes, healthy, takingTraffic, down, panic, primary, spares, fault, lostDependency, newMembers);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.health.alert.decision;
 
+import dev.holdfast.health.alert.decision.Conditions.MissingSignal;
 import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.Revision;
@@ -21,7 +22,7 @@ public final class AlertDecider {
     /** Keeps a condition that flaps in one alert. */
     static final Duration RESOLVE_DELAY = Duration.ofSeconds(10);
 
-    /** Longer than another replica needs to take over a cluster, list its backups and report. */
+    /** Longer than another replica needs to take over a resource and report on it. */
     static final Duration MISSING_SIGNAL_TIMEOUT = Duration.ofMinutes(3);
 
     /** Makes the gradual recovery of a region one incident. It is limited, because the region's alert suppresses others. */
@@ -65,8 +66,8 @@ public final class AlertDecider {
             Optional<String> reason = breached.containsKey(alert.key())
                     ? Optional.empty()
                     : findResolution(alert.key(), state, conditions, before, timers);
-            boolean mayHold = breached.containsKey(alert.key())
-                    || conditions.undecidable().contains(alert.key());
+            boolean mayHold =
+                    breached.containsKey(alert.key()) || conditions.statusOf(alert.key()) != MissingSignal.ENDED;
             if (reason.isPresent()) {
                 resolve.add(new AlertDecision.Resolution(alert, reason.get()));
             } else if (mayHold
@@ -129,12 +130,12 @@ public final class AlertDecider {
         if (!state.rule(key.rule()).enabled()) {
             return Optional.of("the rule was disabled");
         }
-        if (!conditions.undecidable().contains(key)) {
+        if (conditions.statusOf(key) == MissingSignal.ENDED) {
             Instant since = continueTimer(key, before.clearSince(), after.clearSince(), now);
             Duration delay = conditions.partial().contains(key) ? RECOVERY_TIMEOUT : RESOLVE_DELAY;
             return hasElapsed(since, delay, now) ? Optional.of("the condition has ended") : Optional.empty();
         }
-        if (!conditions.reporterIsLive()) {
+        if (conditions.statusOf(key) == MissingSignal.UNKNOWN) {
             return Optional.empty();
         }
         Instant since = continueTimer(key, before.missingSince(), after.missingSince(), now);

@@ -1,16 +1,21 @@
 package dev.holdfast.health.alert.decision;
 
+import dev.holdfast.health.alert.decision.Conditions.MissingSignal;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.Redundancy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,22 +32,9 @@ public final class ConditionAssessor {
 
     public static final String FAILOVER_SERVICE = "failover-service";
 
-    private static final List<String> SERVICES = List.of(FAILOVER_SERVICE, "region-service");
+    private static final String STORE = "store";
 
-    /** The rules whose signals come from replica reports. For the others, a missing signal means a healthy resource. */
-    private static final Set<AlertType> REPORTED = Set.of(
-            AlertType.FAILOVER_NOT_READY,
-            AlertType.DURABILITY_WEAKENED,
-            AlertType.REPLICATION_LAG,
-            AlertType.REPLICATION_SLOT_LAG,
-            AlertType.REPLICATION_SLOT_LOST,
-            AlertType.DISK_SPACE_LOW,
-            AlertType.NODE_PROBLEM,
-            AlertType.CERTIFICATE_EXPIRING,
-            AlertType.BACKUP_STALE,
-            AlertType.BACKUP_FAILING,
-            AlertType.VERIFICATION_FAILED,
-            AlertType.DRILL_OBJECTIVE_MISSED);
+    private static final List<String> SERVICES = List.of(FAILOVER_SERVICE, "region-service");
 
     /** A region with a larger share of down nodes is partly down: it may still be failing, or not have recovered yet. */
     private static final int PARTIAL_PERCENT = 10;
@@ -83,16 +75,48 @@ public final class ConditionAssessor {
         assessor.assessControlPlane(observers, liveServices);
         reported.forEach(assessor::addReported);
         Set<AlertKey> known = assessor.signals.stream().map(AlertKey::of).collect(Collectors.toSet());
-        Set<AlertKey> undecidable = alerts.firing().stream()
+        Map<AlertKey, MissingSignal> missing = alerts.firing().stream()
                 .map(Alert::key)
-                .filter(key -> REPORTED.contains(key.rule()) && !known.contains(key) && assessor.exists(key.labels()))
-                .collect(Collectors.toSet());
-        return new Conditions(
-                assessor.signals,
-                assessor.causes,
-                undecidable,
-                assessor.partial,
-                liveServices.contains(FAILOVER_SERVICE));
+                .filter(key -> !known.contains(key) && assessor.exists(key.labels()))
+                .collect(Collectors.toMap(key -> key, key -> assessor.interpretMissingSignal(key, liveServices)));
+        return new Conditions(assessor.signals, assessor.causes, missing, assessor.partial);
+    }
+
+    /** Decides what it means that a firing alert has no signal, although its cluster and node exist. */
+    private MissingSignal interpretMissingSignal(AlertKey key, Set<String> liveServices) {
+        Optional<ClusterSnapshot> snapshot = Optional.ofNullable(key.labels().get(Signal.CLUSTER))
+                .map(id -> cluster.clusters().get(new ClusterId(id)));
+        Optional<ClusterSettings> settings =
+                snapshot.map(found -> found.cluster().settings());
+        Optional<NodeId> node =
+                Optional.ofNullable(key.labels().get(Signal.NODE)).map(NodeId::new);
+        String component = key.labels().getOrDefault(Signal.COMPONENT, "");
+        boolean reporterIsLive = liveServices.contains(FAILOVER_SERVICE);
+        return switch (key.rule()) {
+            // These are derived from the cluster state, unless failover-service reports on a pooler or the store.
+            case NODE_DOWN, REGION_DOWN, REDUNDANCY_LOST, FAILOVER_BLOCKED, NO_OBSERVER_QUORUM, STORE_UNAVAILABLE ->
+                MissingSignal.ENDED;
+            case CLUSTER_DOWN -> MissingSignal.endedIf(component.isEmpty() || reporterIsLive);
+            case CONTROL_PLANE_DEGRADED ->
+                component.equals(STORE) ? MissingSignal.withdrawnIf(reporterIsLive) : MissingSignal.ENDED;
+            case FAILOVER_NOT_READY, DURABILITY_WEAKENED ->
+                MissingSignal.endedIf(
+                        settings.flatMap(ClusterSettings::failoverPolicy).isEmpty());
+            case BACKUP_STALE, BACKUP_FAILING, VERIFICATION_FAILED ->
+                MissingSignal.endedIf(settings.flatMap(ClusterSettings::backup).isEmpty());
+            case REPLICATION_LAG ->
+                MissingSignal.endedIf(
+                        snapshot.flatMap(found -> node.map(found::roleOf)).equals(Optional.of(NodeRole.PRIMARY)));
+            // A check that passes without seeing a certificate no longer uses TLS.
+            case CERTIFICATE_EXPIRING ->
+                MissingSignal.withdrawnIf(liveServices.contains(component)
+                        || snapshot.flatMap(found -> node.flatMap(found::healthOf))
+                                .filter(health -> health.status() == HealthStatus.HEALTHY)
+                                .isPresent());
+            // The signal of a plan comes from the store, and ends only with the plan.
+            case DRILL_OBJECTIVE_MISSED -> MissingSignal.withdrawnIf(reporterIsLive);
+            default -> MissingSignal.UNKNOWN;
+        };
     }
 
     private void assessRegions() {
@@ -157,8 +181,11 @@ public final class ConditionAssessor {
     private Optional<String> findOutage(ClusterSnapshot snapshot, List<Node> down) {
         ClusterId id = snapshot.cluster().id();
         AlertKey key = new AlertKey(AlertType.CLUSTER_DOWN, Signal.labelsOf(id));
-        // Disabling every node starts no alert, but disabling the failed ones does not end the outage.
-        if (snapshot.unavailable()
+        if (down.isEmpty() && snapshot.lacksServingNode()) {
+            return Optional.of("Cluster %s cannot serve requests; %s.".formatted(id, describeIdleNodes(snapshot)));
+        }
+        // Without routes, disabling every node starts no alert, but disabling the failed ones does not end the outage.
+        if ((snapshot.unavailable() || snapshot.lacksServingNode())
                 && (!down.isEmpty() || alerts.firing().stream().map(Alert::key).anyMatch(key::equals))) {
             return Optional.of("Cluster %s cannot serve requests; %d of its %d nodes are down."
                     .formatted(id, down.size(), snapshot.nodes().size()));
@@ -174,6 +201,13 @@ public final class ConditionAssessor {
                 ? Optional.of("Commits in cluster %s need %d synchronous standbys, and %d are healthy."
                         .formatted(id, quorum.required(), available))
                 : Optional.empty();
+    }
+
+    private static String describeIdleNodes(ClusterSnapshot snapshot) {
+        return snapshot.nodes().isEmpty()
+                ? "it has no nodes"
+                : "its %d nodes are all joining, out of service, without weight or in a region that is off"
+                        .formatted(snapshot.nodes().size());
     }
 
     private static Optional<String> findLostRedundancy(ClusterSnapshot snapshot, List<Node> monitored) {
