@@ -140,6 +140,7 @@ class WorkTest {
             failover   | {'state': 'CONSISTENCY_CHECK_FAILED'}                                    | FAILED
             evacuation | {'phase': 'MOVING_PRIMARIES'}                                            | TIMEOUT
             evacuation | {'phase': 'EVACUATED'}                                                   | OK
+            evacuation | {'phase': 'EVACUATED', 'remainingPrimaries': ['db']}                     | TIMEOUT
             evacuation | {'phase': 'ENDED'}                                                       | FAILED
             drill      | {'state': 'SUCCEEDED', 'endedAt': 't', 'rto': {'verdict': 'INCONCLUSIVE'}} | OK
             drill      | {'state': 'SUCCEEDED', 'endedAt': 't', 'rpo': {'verdict': 'MISSED'}}     | FAILED

@@ -80,9 +80,6 @@ public abstract class ApiTest {
             change.resources(RegionResources.INSTANCE).stream()
                     .map(Instance::node)
                     .forEach(node -> change.delete(RegionResources.INSTANCE, node));
-            change.resources(RegionResources.POD_SET)
-                    .forEach(pods ->
-                            change.delete(RegionResources.POD_SET, pods.application(), pods.region(), pods.release()));
             change.resources(RegionResources.HOST).stream()
                     .map(Host::id)
                     .forEach(host -> Workloads.deleteHost(change, host));

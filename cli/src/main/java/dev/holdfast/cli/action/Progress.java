@@ -151,7 +151,8 @@ record Progress(State state, List<String> lines, String summary) {
                 evacuation,
                 switch (text(evacuation, "phase")) {
                     case "DRAINING", "MOVING_PRIMARIES" -> State.RUNNING;
-                    case "EVACUATED" -> State.SUCCEEDED;
+                    case "EVACUATED" ->
+                        evacuation.path("remainingPrimaries").isEmpty() ? State.SUCCEEDED : State.RUNNING;
                     default -> State.FAILED;
                 });
     }

@@ -74,6 +74,7 @@ class DeploymentConfiguration {
         return new NodeTrafficPoller(
                 clients.clientsByAddress(
                         GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.responseTimeout()),
+                services.isConfigured(ServiceId.GATEWAYS),
                 deploymentCalls);
     }
 

@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.client.RestClientException;
@@ -25,13 +26,18 @@ final class NodeTrafficPoller {
     private static final Logger log = LoggerFactory.getLogger(NodeTrafficPoller.class);
 
     private final Supplier<Map<String, GatewayTrafficApi>> gateways;
+    private final boolean gatewaysExpected;
     private final Executor executor;
     private final Map<PollKey, PollResult> results = new ConcurrentHashMap<>();
     private final Set<PollKey> inFlight = ConcurrentHashMap.newKeySet();
 
-    /** @param gateways supplies the current gateways by address */
-    NodeTrafficPoller(Supplier<Map<String, GatewayTrafficApi>> gateways, Executor executor) {
+    /**
+     * @param gateways supplies the current gateways by address
+     * @param gatewaysExpected whether an empty map means that they are unknown; false for an installation without any
+     */
+    NodeTrafficPoller(Supplier<Map<String, GatewayTrafficApi>> gateways, boolean gatewaysExpected, Executor executor) {
         this.gateways = gateways;
+        this.gatewaysExpected = gatewaysExpected;
         this.executor = executor;
     }
 
@@ -63,8 +69,13 @@ final class NodeTrafficPoller {
                     .collect(Collectors.toUnmodifiableMap(NodeTrafficView::node, Function.identity()));
             results.put(key, new PollResult(nodes, true));
         } catch (RestClientException e) {
-            log.debug("failed to poll node traffic from gateway {}: {}", key.gateway(), CallFailures.describe(e));
-            results.put(key, PollResult.NONE);
+            if (!PollResult.NONE.equals(results.put(key, PollResult.NONE))) {
+                log.warn(
+                        "gateway {} does not report on cluster {}, so its draining instances keep running: {}",
+                        key.gateway(),
+                        key.cluster(),
+                        CallFailures.describe(e));
+            }
         } finally {
             inFlight.remove(key);
         }
@@ -72,20 +83,30 @@ final class NodeTrafficPoller {
 
     /** Returns the given nodes that every gateway reports as drained. */
     Set<NodeId> drainedNodes(ClusterId cluster, Collection<NodeId> nodes) {
+        return gateways.get().isEmpty()
+                ? Set.of()
+                : confirmedByAll(cluster, nodes, node -> !node.takesTraffic() && node.inFlight() == 0);
+    }
+
+    /** Returns the given nodes to which no gateway sends new requests, as each of them has confirmed. */
+    Set<NodeId> unroutedNodes(ClusterId cluster, Collection<NodeId> nodes) {
+        return confirmedByAll(cluster, nodes, node -> !node.takesTraffic());
+    }
+
+    /** A gateway that responds without the node confirms any condition. */
+    private Set<NodeId> confirmedByAll(
+            ClusterId cluster, Collection<NodeId> nodes, Predicate<NodeTrafficView> condition) {
         List<PollResult> all = gateways.get().keySet().stream()
                 .map(gateway -> resultFor(gateway, cluster))
                 .toList();
-        if (all.isEmpty() || !all.stream().allMatch(PollResult::succeeded)) {
+        if ((all.isEmpty() && gatewaysExpected) || !all.stream().allMatch(PollResult::succeeded)) {
             return Set.of();
         }
         return nodes.stream()
-                .filter(node ->
-                        all.stream().allMatch(result -> isDrained(result.nodes().get(node))))
+                .filter(node -> all.stream()
+                        .flatMap(result -> Stream.ofNullable(result.nodes().get(node)))
+                        .allMatch(condition))
                 .collect(Collectors.toSet());
-    }
-
-    private static boolean isDrained(@Nullable NodeTrafficView node) {
-        return node == null || (!node.takesTraffic() && node.inFlight() == 0);
     }
 
     /** Returns the traffic counters of the nodes of the cluster by gateway. Omits gateways that did not respond. */

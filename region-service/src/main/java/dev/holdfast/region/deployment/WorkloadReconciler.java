@@ -236,6 +236,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
         return new ObservedWorkload(
                 hosts.lostHosts(),
                 gateways.drainedNodes(snapshot.cluster(), draining),
+                gateways.unroutedNodes(snapshot.cluster(), draining),
                 hosts.stoppedInstances(),
                 snapshot.deployedApplication()
                         .map(deployed -> canaryMetrics.statsSinceStepStart(

@@ -1,5 +1,6 @@
 package dev.holdfast.region.discovery;
 
+import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -51,6 +52,11 @@ final class DiscoveryDecider {
                 .filter(node -> node.region().equals(region.id()) && KubernetesLabels.isDiscovered(node))
                 .filter(node -> !matchesPod(node, pods.get(node.id())) || shouldDrain(node, pods.get(node.id())))
                 .collect(Collectors.toCollection(HashSet::new));
+        if (found.isEmpty()) {
+            // A deleted label or a wrong selector looks the same, so wait until the nodes fail their checks.
+            leaving.removeIf(node ->
+                    cluster.healthOf(node.id()).filter(NodeHealth::routable).isPresent() && !isRetired(node));
+        }
         Set<Node> serving =
                 cluster.nodes().stream().filter(cluster::takesTraffic).collect(Collectors.toSet());
         if (leaving.containsAll(serving)) {
@@ -74,6 +80,11 @@ final class DiscoveryDecider {
                 .filter(pod -> !existing.containsKey(pod.id()) || deleted.contains(pod.id()))
                 .map(pod -> toNode(cluster.cluster().id(), region, pod));
         return new Changes(deleted, Stream.concat(draining, added).toList());
+    }
+
+    /** Returns whether the node belongs to a deployment that gives it no traffic. */
+    private static boolean isRetired(Node node) {
+        return node.releaseNumber().isPresent() && (node.weight() == 0 || node.adminState() == AdminState.DRAINING);
     }
 
     /** The same name at another address is a different pod, which must synchronize first. */

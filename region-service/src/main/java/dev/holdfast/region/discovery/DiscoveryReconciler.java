@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,8 +91,7 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
         Duration delay = interval;
         for (EndpointSliceWatcher watcher : watches) {
             try {
-                watcher.discoveredNodes(cluster)
-                        .ifPresent(found -> reconcileRegion(cluster, watcher.region(), found, context));
+                watcher.discoveredNodes(cluster).ifPresent(found -> reconcileRegion(cluster, watcher, found, context));
             } catch (LeaseLostException | StaleVersionException | StoreUnavailableException e) {
                 throw e;
             } catch (RuntimeException e) {
@@ -103,7 +103,8 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
     }
 
     private void reconcileRegion(
-            ClusterId cluster, RegionId region, List<DiscoveredNode> found, ReconcileContext context) {
+            ClusterId cluster, EndpointSliceWatcher watcher, List<DiscoveredNode> cached, ReconcileContext context) {
+        RegionId region = watcher.region();
         ClusterState current = state.get();
         Optional<Region> declared = current.regions().stream()
                 .filter(each -> each.id().equals(region))
@@ -111,15 +112,29 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
         Predicate<NodeId> exists = id -> current.clusters().values().stream()
                 .flatMap(other -> other.nodes().stream())
                 .anyMatch(node -> node.id().equals(id));
+        Optional<ClusterSnapshot> snapshot =
+                Optional.ofNullable(current.clusters().get(cluster));
+        boolean deletes = computeChanges(snapshot, declared, cached, exists)
+                .filter(changes -> !changes.delete().isEmpty())
+                .isPresent();
+        List<DiscoveredNode> found = deletes ? merge(watcher.fetchNodes(cluster), cached) : cached;
         context.commit(
-                computeChanges(Optional.ofNullable(current.clusters().get(cluster)), declared, found, exists),
+                computeChanges(snapshot, declared, found, exists),
                 Optional::isPresent,
                 view -> computeChanges(
-                        view.clusterSnapshot(cluster),
-                        view.region(region),
-                        found,
-                        id -> view.node(id).isPresent()),
+                                view.clusterSnapshot(cluster),
+                                view.region(region),
+                                found,
+                                id -> view.node(id).isPresent())
+                        .filter(changes -> deletes || changes.delete().isEmpty()),
                 (change, changes) -> record(change, cluster, region, changes.orElseThrow()));
+    }
+
+    /** Keeps pods that only the cache lists, because the next reconciliation would add them again. */
+    private static List<DiscoveredNode> merge(List<DiscoveredNode> fetched, List<DiscoveredNode> cached) {
+        Set<NodeId> ids = fetched.stream().map(DiscoveredNode::id).collect(Collectors.toSet());
+        return Stream.concat(fetched.stream(), cached.stream().filter(node -> !ids.contains(node.id())))
+                .toList();
     }
 
     private static void record(

@@ -4,7 +4,13 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.dsl.AnyNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.List;
@@ -20,6 +26,7 @@ final class EndpointSliceWatcher implements AutoCloseable {
 
     private final RegionId region;
     private final KubernetesClient client;
+    private final Optional<String> namespace;
     private final SharedIndexInformer<EndpointSlice> slices;
 
     /** Creates a watcher that is not yet started. {@code onChange} receives the cluster of each changed slice. */
@@ -27,6 +34,7 @@ final class EndpointSliceWatcher implements AutoCloseable {
             RegionId region, KubernetesClient client, Optional<String> namespace, Consumer<ClusterId> onChange) {
         this.region = region;
         this.client = client;
+        this.namespace = namespace;
         ResourceEventHandler<EndpointSlice> handler = new ResourceEventHandler<>() {
             @Override
             public void onAdd(EndpointSlice slice) {
@@ -44,10 +52,9 @@ final class EndpointSliceWatcher implements AutoCloseable {
                 clusterOf(slice).ifPresent(onChange);
             }
         };
-        var endpointSlices = client.discovery().v1().endpointSlices();
-        var watched =
-                namespace.isPresent() ? endpointSlices.inNamespace(namespace.get()) : endpointSlices.inAnyNamespace();
-        this.slices = watched.withLabel(KubernetesLabels.NODES_OF).runnableInformer(0);
+        this.slices = endpointSlices(client, namespace)
+                .withLabel(KubernetesLabels.NODES_OF)
+                .runnableInformer(0);
         slices.addEventHandler(handler);
         // Keep retrying for as long as the Kubernetes API is unreachable.
         slices.exceptionHandler((_, failure) -> {
@@ -57,6 +64,12 @@ final class EndpointSliceWatcher implements AutoCloseable {
                     String.valueOf(failure.getMessage()));
             return true;
         });
+    }
+
+    private static AnyNamespaceOperation<EndpointSlice, EndpointSliceList, Resource<EndpointSlice>> endpointSlices(
+            KubernetesClient client, Optional<String> namespace) {
+        var all = client.discovery().v1().endpointSlices();
+        return namespace.isPresent() ? all.inNamespace(namespace.get()) : all.inAnyNamespace();
     }
 
     RegionId region() {
@@ -77,6 +90,25 @@ final class EndpointSliceWatcher implements AutoCloseable {
                         cluster.value().equals(slice.getMetadata().getLabels().get(KubernetesLabels.NODES_OF)))
                 .flatMap(slice -> DiscoveredNode.fromSlice(slice).stream())
                 .toList());
+    }
+
+    /**
+     * Reads the nodes of a cluster from the API server. The informer's cache is stale while its watch reconnects.
+     *
+     * @throws KubernetesClientException if the request fails; it is not retried, because other regions would wait
+     */
+    List<DiscoveredNode> fetchNodes(ClusterId cluster) {
+        RequestConfig withoutRetries = new RequestConfigBuilder(
+                        client.getConfiguration().getRequestConfig())
+                .withRequestRetryBackoffLimit(0)
+                .build();
+        return endpointSlices(client.newClient(withoutRetries).adapt(KubernetesClient.class), namespace)
+                .withLabel(KubernetesLabels.NODES_OF, cluster.value())
+                .list()
+                .getItems()
+                .stream()
+                .flatMap(slice -> DiscoveredNode.fromSlice(slice).stream())
+                .toList();
     }
 
     private static Optional<ClusterId> clusterOf(EndpointSlice slice) {

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -281,6 +282,10 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
 
     private EvacuationSnapshot snapshot(Evacuation running, Observation observed) {
         RegionId region = running.region();
+        Map<Boolean, List<ClusterId>> canMove = ImpactEstimator.primariesIn(region, observed.state()).stream()
+                .filter(cluster -> hasStandbyOutside(region, cluster, observed.state()))
+                .collect(Collectors.partitioningBy(cluster ->
+                        !switchoverCandidates(cluster, region, observed.state()).isEmpty()));
         return new EvacuationSnapshot(
                 observed.now(),
                 running,
@@ -289,11 +294,16 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 observed.hasOtherHealthyRegion(region),
                 observed.loads(),
                 monitor.unreadyApplications(running, observed.state()),
-                ImpactEstimator.primariesIn(region, observed.state()).stream()
-                        .filter(cluster -> !switchoverCandidates(cluster, region, observed.state())
-                                .isEmpty())
-                        .toList(),
+                canMove.getOrDefault(true, List.of()),
+                canMove.getOrDefault(false, List.of()),
                 ImpactEstimator.dependentClusters(region, observed.state()));
+    }
+
+    private static boolean hasStandbyOutside(RegionId region, ClusterId cluster, ClusterState state) {
+        return Stream.ofNullable(state.clusters().get(cluster))
+                .flatMap(snapshot -> snapshot.nodes().stream())
+                .anyMatch(node ->
+                        !node.region().equals(region) && !node.failover().nofailover());
     }
 
     private static List<NodeId> switchoverCandidates(ClusterId cluster, RegionId region, ClusterState state) {

@@ -1,5 +1,6 @@
 package dev.holdfast.region.evacuation;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.region.evacuation.model.Evacuation;
@@ -7,6 +8,7 @@ import dev.holdfast.region.evacuation.model.EvacuationId;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.evacuation.model.EvacuationPlan;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,7 @@ import java.util.Optional;
  *
  * @param moved the percentage of the region's traffic that is currently routed elsewhere
  * @param status the progress, what the evacuation is waiting for, or why it ended
+ * @param remainingPrimaries the clusters whose primaries should have left the region, sorted by ID
  * @param impact the impact as assessed when the evacuation started
  */
 public record EvacuationView(
@@ -24,6 +27,7 @@ public record EvacuationView(
         int moved,
         boolean paused,
         String status,
+        List<ClusterId> remainingPrimaries,
         Instant since,
         Optional<Instant> healthySince,
         EvacuationImpact impact,
@@ -35,6 +39,7 @@ public record EvacuationView(
         Revision version) {
 
     public static EvacuationView of(Evacuation evacuation) {
+        List<ClusterId> remaining = evacuation.stuck().stream().sorted().toList();
         return new EvacuationView(
                 evacuation.id(),
                 evacuation.region(),
@@ -42,7 +47,9 @@ public record EvacuationView(
                 evacuation.phase(),
                 evacuation.movedPercent(),
                 evacuation.paused(),
-                evacuation.status(),
+                evacuation.status()
+                        + (remaining.isEmpty() ? "" : "; the primaries of " + remaining + " have not moved"),
+                remaining,
                 evacuation.since(),
                 evacuation.healthySince(),
                 evacuation.impact(),

@@ -74,7 +74,7 @@ final class ClusterService {
     }
 
     static ClusterView toView(StateView view, Cluster cluster) {
-        ClusterSnapshot snapshot = view.clusterSnapshot(cluster);
+        ClusterSnapshot snapshot = CurrentHealth.of(view).apply(view.clusterSnapshot(cluster));
         List<Node> nodes = snapshot.nodes();
         return new ClusterView(
                 cluster.id(),

@@ -60,16 +60,11 @@ final class NodeService {
 
     static NodeView toView(StateView view, Node node) {
         Cluster cluster = ClusterService.require(view, node.cluster());
-        return NodeView.of(
-                node,
-                ClusterSnapshot.of(
-                                cluster,
-                                List.of(node),
-                                view.health(node.id()).stream().toList(),
-                                view.primary(cluster.id()))
-                        .with(view.spares(cluster.id()))
-                        .withDisabledRegions(
-                                DisabledRegions.of(view.routingControls()).forCluster(cluster.id())));
+        ClusterSnapshot snapshot = ClusterSnapshot.of(
+                        cluster, List.of(node), view.health(node.id()).stream().toList(), view.primary(cluster.id()))
+                .with(view.spares(cluster.id()))
+                .withDisabledRegions(DisabledRegions.of(view.routingControls()).forCluster(cluster.id()));
+        return NodeView.of(node, CurrentHealth.of(view).apply(snapshot));
     }
 
     /** If the address changes, the health of the node is evaluated from scratch. */

@@ -218,6 +218,7 @@ class NodesController {
 
     private static List<NodeView> allNodeViews(StateView view) {
         return ClusterStateReplica.readAll(view).clusters().values().stream()
+                .map(CurrentHealth.of(view))
                 .flatMap(snapshot -> snapshot.nodes().stream().map(node -> NodeView.of(node, snapshot)))
                 .sorted(Comparator.comparing(NodeView::id))
                 .toList();

@@ -18,7 +18,7 @@ class GatewayDiscoveryTest {
     private static final NodeId NODE = new NodeId("shop-1");
 
     private final Map<String, GatewayTrafficApi> gateways = new HashMap<>();
-    private final NodeTrafficPoller poller = new NodeTrafficPoller(() -> gateways, Runnable::run);
+    private final NodeTrafficPoller poller = new NodeTrafficPoller(() -> gateways, true, Runnable::run);
 
     private Set<NodeId> drained() {
         poller.poll(List.of(SHOP));
@@ -28,6 +28,7 @@ class GatewayDiscoveryTest {
     @Test
     void nothingIsDrainedWhileNoGatewayIsKnown() {
         assertThat(drained()).isEmpty();
+        assertThat(poller.unroutedNodes(SHOP, List.of(NODE))).isEmpty();
     }
 
     @Test

@@ -54,6 +54,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.web.client.ResourceAccessException;
 
 /** Uses fake hosts that execute every command, and observers that report every running instance as healthy. */
 class WorkloadReconcilerTest {
@@ -70,10 +71,12 @@ class WorkloadReconcilerTest {
     private final FakeHostAgents agents = new FakeHostAgents();
     private final AtomicInteger idSequence = new AtomicInteger();
     private TrafficRates traffic = TrafficRates.NONE;
+    private boolean gatewayResponds = true;
+    private int inFlight;
     private WorkloadReconciler reconciler = newReconciler();
 
     private WorkloadReconciler newReconciler() {
-        return newReconciler(new NodeTrafficPoller(() -> Map.of("gateway", gateway()), Runnable::run));
+        return newReconciler(new NodeTrafficPoller(() -> Map.of("gateway", gateway()), true, Runnable::run));
     }
 
     private WorkloadReconciler newReconciler(NodeTrafficPoller gateways) {
@@ -94,10 +97,15 @@ class WorkloadReconcilerTest {
 
     /** Returns a gateway that drains a node as soon as its admin state changes in the store. */
     private GatewayTrafficApi gateway() {
-        return cluster -> store.<List<Node>>read(view -> view.nodesOf(cluster)).stream()
-                .map(node ->
-                        new NodeTrafficView(node.id(), node.adminState() == AdminState.ENABLED, 0, 0, 0, Duration.ZERO))
-                .toList();
+        return cluster -> {
+            if (!gatewayResponds) {
+                throw new ResourceAccessException("timed out");
+            }
+            return store.<List<Node>>read(view -> view.nodesOf(cluster)).stream()
+                    .map(node -> new NodeTrafficView(
+                            node.id(), node.adminState() == AdminState.ENABLED, inFlight, 0, 0, Duration.ZERO))
+                    .toList();
+        };
     }
 
     private long nanos() {
@@ -270,7 +278,7 @@ class WorkloadReconcilerTest {
 
     @Test
     void discardsGatewayReportsAfterLosingLease() {
-        NodeTrafficPoller gateways = new NodeTrafficPoller(() -> Map.of("gateway", gateway()), Runnable::run);
+        NodeTrafficPoller gateways = new NodeTrafficPoller(() -> Map.of("gateway", gateway()), true, Runnable::run);
         WorkloadReconciler first = newReconciler(gateways);
         reconciler = first;
         deploy(1);
@@ -306,6 +314,36 @@ class WorkloadReconcilerTest {
         agents.makeReachable(agent(1));
         runTicks(10);
         assertAllInstancesServe(1);
+    }
+
+    @Test
+    void keepsHealthyInstancesOfAHostThatDoesNotRespond() {
+        deploy(1);
+        runTicks(10);
+        List<Instance> before = instances();
+
+        agents.makeUnreachable(agent(1));
+        runTicks(Math.toIntExact(LOST_AFTER.toSeconds()) + 60);
+
+        assertThat(instances()).isEqualTo(before);
+    }
+
+    @Test
+    void stopsNoHealthyInstanceThatAGatewayMayStillRouteTo() {
+        deploy(1);
+        runTicks(10);
+        Set<NodeId> first = agents.running();
+
+        gatewayResponds = false;
+        deploy(2);
+        runTicks(300);
+        assertThat(agents.running()).containsAll(first);
+
+        // Requests that outlast the drain timeout do not delay the termination.
+        inFlight = 1;
+        gatewayResponds = true;
+        runTicks(120);
+        assertAllInstancesServe(2);
     }
 
     @Test

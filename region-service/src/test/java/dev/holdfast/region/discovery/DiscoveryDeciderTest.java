@@ -13,6 +13,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.discovery.DiscoveryDecider.Changes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,15 @@ class DiscoveryDeciderTest {
         assertThat(decide(List.of(FIRST), List.of(SECOND)).delete()).containsExactly(SECOND.id());
         assertThat(decide(List.of(), List.of(FIRST, SECOND)).delete())
                 .containsExactlyInAnyOrder(FIRST.id(), SECOND.id());
+    }
+
+    @Test
+    void emptyListingDeletesNoHealthyNode() {
+        Node declared = joined(THIRD).withLabels(Map.of());
+
+        assertThat(decide(List.of(declared, FIRST, SECOND.withAdminState(AdminState.MAINTENANCE)), List.of())
+                        .delete())
+                .isEmpty();
     }
 
     @Test

@@ -29,6 +29,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.File;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +61,9 @@ class DiscoveryTest {
 
     @SuppressWarnings("NullAway.Init") // Injected by the extension.
     private KubernetesClient client;
+
+    @SuppressWarnings("NullAway.Init") // Injected by the extension.
+    private KubernetesMockServer server;
 
     @SuppressWarnings("NullAway.Init") // Initialized before each test.
     private DiscoveryReconciler reconciler;
@@ -179,6 +184,23 @@ class DiscoveryTest {
         publishEndpoints("shop");
 
         awaitNodes("by-hand", "web-x2");
+    }
+
+    @Test
+    void deletesNoNodeUnlessTheApiServerConfirmsItsAbsence() {
+        publishEndpoints("shop", pod("web-x1", "10.1.0.1", false), pod("web-x2", "10.1.0.2", false));
+        awaitNodes("by-hand", "web-x1", "web-x2");
+        AtomicInteger listings = new AtomicInteger();
+        server.expect()
+                .get()
+                .withPath("/apis/discovery.k8s.io/v1/endpointslices?labelSelector=holdfast.dev%2Fnodes-of%3Dshop")
+                .andReply(503, _ -> "failure " + listings.incrementAndGet())
+                .always();
+
+        publishEndpoints("shop", pod("web-x1", "10.1.0.1", false));
+
+        await().until(() -> listings.get() >= 2);
+        assertThat(nodes()).containsKey("web-x2");
     }
 
     @Test

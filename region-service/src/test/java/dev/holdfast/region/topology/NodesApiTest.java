@@ -3,14 +3,18 @@ package dev.holdfast.region.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.region.ApiTest;
+import dev.holdfast.region.SettableClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -207,5 +211,26 @@ class NodesApiTest extends ApiTest {
     private Iterable<Object> listNodeIds(String query) {
         return com.jayway.jsonpath.JsonPath.<java.util.List<Object>>read(
                 body(get("/api/v1/nodes" + query)), "$.items[*].id");
+    }
+
+    @Test
+    void healthIsUnknownWhileNoObserverRuns(@Autowired SettableClock clock) {
+        ObserverId observer = new ObserverId("health-1");
+        setVerdict("shop-1", HealthStatus.HEALTHY, 0);
+        store.heartbeat(observer, "eu/a", 1);
+        try {
+            assertThat(body(get("/api/v1/nodes/shop-1"))).contains("\"health\":\"HEALTHY\"");
+
+            clock.advance(Duration.ofMinutes(1));
+
+            for (String path : List.of("nodes/shop-1", "nodes", "clusters/shop")) {
+                assertThat(body(get("/api/v1/" + path))).doesNotContain("\"health\":\"HEALTHY\"");
+            }
+        } finally {
+            store.change(change -> {
+                change.deleteObserver(observer);
+                return true;
+            });
+        }
     }
 }

@@ -206,8 +206,7 @@ public final class WorkloadDecider {
                 }
             }
             case DRAINING -> {
-                if (!snapshot.now().isBefore(instance.since().plus(drainTimeout()))
-                        || snapshot.observed().drainedNodes().contains(instance.node())) {
+                if (isDrained(instance)) {
                     stop(instance);
                 }
             }
@@ -217,6 +216,22 @@ public final class WorkloadDecider {
                 }
             }
         }
+    }
+
+    /**
+     * The drain timeout limits in-flight requests. It does not replace the confirmation of the gateways: one that is cut
+     * off from the control plane still routes to this instance, and knows none of its replacements.
+     */
+    private boolean isDrained(Instance instance) {
+        NodeId id = instance.node();
+        boolean mayServe = snapshot.deployedApplication().isPresent()
+                && !snapshot.observed().unroutedNodes().contains(id)
+                && snapshot.clusterSnapshot()
+                        .flatMap(cluster -> cluster.healthOf(id))
+                        .filter(NodeHealth::routable)
+                        .isPresent();
+        return snapshot.observed().drainedNodes().contains(id)
+                || (!mayServe && !snapshot.now().isBefore(instance.since().plus(drainTimeout())));
     }
 
     private Duration drainTimeout() {

@@ -112,7 +112,8 @@ public record WorkloadSnapshot(
      * The state observed outside the store.
      *
      * @param lostHosts hosts that have been unreachable for too long
-     * @param drainedNodes instances that no gateway sends requests to anymore
+     * @param drainedNodes instances to which no gateway has requests in flight anymore
+     * @param unroutedNodes instances to which no gateway sends new requests anymore
      * @param stoppedInstances instances that their host reports as permanently stopped
      * @param releaseStats request statistics by region and release since the current step started
      * @param pods the Kubernetes state by region and release; omits regions whose API is unreachable
@@ -120,16 +121,18 @@ public record WorkloadSnapshot(
     public record ObservedWorkload(
             Set<HostId> lostHosts,
             Set<NodeId> drainedNodes,
+            Set<NodeId> unroutedNodes,
             Set<NodeId> stoppedInstances,
             Map<RegionId, Map<Long, ReleaseStats>> releaseStats,
             Map<RegionId, Map<Long, ObservedPods>> pods) {
 
         public static final ObservedWorkload EMPTY =
-                new ObservedWorkload(Set.of(), Set.of(), Set.of(), Map.of(), Map.of());
+                new ObservedWorkload(Set.of(), Set.of(), Set.of(), Set.of(), Map.of(), Map.of());
 
         public ObservedWorkload {
             lostHosts = Set.copyOf(lostHosts);
             drainedNodes = Set.copyOf(drainedNodes);
+            unroutedNodes = Set.copyOf(unroutedNodes);
             stoppedInstances = Set.copyOf(stoppedInstances);
             releaseStats = Map.copyOf(releaseStats);
             pods = Map.copyOf(pods);

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The desired Kubernetes state of one release in one region.
  *
- * @param spec how to run the pods; empty if the release no longer exists and all of its pods must stop
+ * @param spec how to run the pods; empty if the release is not found; its pods are then left alone until their count is 0
  */
 public record DesiredPods(PodSet pods, Optional<Spec> spec) {
 

@@ -231,13 +231,16 @@ public final class KubernetesDeployer implements AutoCloseable {
 
     private ObservedPods reconcile(Target target, DesiredPods desired, Optional<Deployment> existing) {
         PodSet pods = desired.pods();
-        if (pods.replicas() == 0 || desired.spec().isEmpty()) {
+        if (pods.replicas() == 0) {
             existing.ifPresent(deployment -> target.client.resource(deployment).delete());
             return new ObservedPods(existing.isPresent(), 0, Set.of());
         }
-        DesiredPods.Spec spec = desired.spec().get();
         int running =
                 existing.map(deployment -> deployment.getSpec().getReplicas()).orElse(0);
+        if (desired.spec().isEmpty()) {
+            return new ObservedPods(existing.isPresent(), running, Set.of());
+        }
+        DesiredPods.Spec spec = desired.spec().get();
         Optional<List<HasMetadata>> chart = spec.release()
                 .chart()
                 .map(source -> charts.render(source, pods.name(), target.namespace()))

@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides the next step of an evacuation. */
@@ -59,7 +61,18 @@ public final class EvacuationDecider {
     }
 
     public static Decision decide(EvacuationSnapshot snapshot) {
-        return new EvacuationDecider(snapshot).decide();
+        EvacuationDecider decider = new EvacuationDecider(snapshot);
+        return decider.withRemainingPrimaries(decider.decide());
+    }
+
+    /** The traffic does not wait for the primaries, so an evacuated region can still receive writes. */
+    private Decision withRemainingPrimaries(Decision decision) {
+        if (decision.next().phase() != Phase.EVACUATED || !plan.movePrimaries()) {
+            return decision;
+        }
+        Set<ClusterId> remaining = Stream.concat(snapshot.primaries().stream(), snapshot.blockedPrimaries().stream())
+                .collect(Collectors.toUnmodifiableSet());
+        return new Decision(decision.next().withStuck(remaining), decision.control(), decision.switchovers());
     }
 
     private Decision decide() {
@@ -303,6 +316,12 @@ public final class EvacuationDecider {
     }
 
     private Decision decideFailingBack() {
+        if (evacuation.stage() > 0 && !snapshot.loads().known()) {
+            // Without error rates, the stage is not known to be healthy.
+            return withoutActions(evacuation
+                    .withHealthySince(Optional.empty())
+                    .withStatus("waiting for traffic reports from the gateways"));
+        }
         RegionResponseRates rates = snapshot.health().responseRates();
         Optional<Evacuation> held = holdCurrentStage(
                         rates.own(), "in this region", rates.others(), "in the other regions")

@@ -17,6 +17,8 @@ import java.util.List;
  * @param loads the loads that determine whether the other regions can absorb more traffic
  * @param unreadyApplications applications whose instances are not yet ready where the traffic moves next
  * @param primaries clusters whose primary is in the region and can move to another region
+ * @param blockedPrimaries clusters whose primary is in the region and has standbys elsewhere, but none that it can
+ *     move to now
  * @param dependentClusters clusters that are available only if the region is on
  */
 public record EvacuationSnapshot(
@@ -28,11 +30,13 @@ public record EvacuationSnapshot(
         RegionLoads loads,
         List<ClusterId> unreadyApplications,
         List<ClusterId> primaries,
+        List<ClusterId> blockedPrimaries,
         List<ClusterId> dependentClusters) {
 
     public EvacuationSnapshot {
         unreadyApplications = List.copyOf(unreadyApplications);
         primaries = List.copyOf(primaries);
+        blockedPrimaries = List.copyOf(blockedPrimaries);
         dependentClusters = List.copyOf(dependentClusters);
     }
 }

@@ -71,6 +71,13 @@ class WorkloadApiTest extends ApiTest {
 
     @BeforeEach
     void declareCluster() {
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "test reset"));
+            change.resources(RegionResources.POD_SET)
+                    .forEach(pods ->
+                            change.delete(RegionResources.POD_SET, pods.application(), pods.region(), pods.release()));
+            return true;
+        });
         expectSuccess(put("/api/v1/regions/eu", EU));
         expectSuccess(put("/api/v1/clusters/shop", "{}"));
     }

@@ -34,6 +34,22 @@ class KubernetesDeployerTest {
     private KubernetesClient client;
 
     @Test
+    void deletesADeploymentOnlyAfterItsPodSetIsScaledToZero() {
+        PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
+        Map<String, String> labels = new HashMap<>(KubernetesLabels.forRelease(pods));
+        labels.putAll(KubernetesLabels.MANAGED_BY_HOLDFAST);
+        createDeployment(pods.name(), labels);
+
+        try (KubernetesDeployer deployer = new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0)) {
+            deployer.submit(List.of(new DesiredPods(pods, Optional.empty())), () -> true);
+            assertThat(client.apps().deployments().list().getItems()).hasSize(1);
+
+            deployer.submit(List.of(new DesiredPods(pods.with(0, Set.of()), Optional.empty())), () -> true);
+            assertThat(client.apps().deployments().list().getItems()).isEmpty();
+        }
+    }
+
+    @Test
     void reportsListedReplicaCountWhenApplyFails() {
         PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
         Map<String, String> labels = new HashMap<>(KubernetesLabels.forRelease(pods));

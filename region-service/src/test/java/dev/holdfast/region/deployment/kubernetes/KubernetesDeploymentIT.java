@@ -204,7 +204,7 @@ class KubernetesDeploymentIT extends ApiTest {
                                 .get()
                         == null);
 
-        expectSuccess(delete("/api/v1/applications/shop"));
+        expectSuccess(delete("/api/v1/applications/shop?confirm=shop"));
         await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(deployments()).isEmpty();
             assertThat(podSets()).isEmpty();

@@ -48,6 +48,7 @@ class EvacuationDeciderTest {
         private double errorsElsewhere;
         private final List<ClusterId> unreadyApplications = new ArrayList<>();
         private final List<ClusterId> primaries = new ArrayList<>();
+        private final List<ClusterId> blockedPrimaries = new ArrayList<>();
         private final Set<ClusterId> failingSwitchovers = new HashSet<>();
         private Evacuation evacuation;
 
@@ -100,6 +101,7 @@ class EvacuationDeciderTest {
                     new RegionLoads(Map.of(SHOP, Map.of(EU, evacuatedLoad, US, otherLoad)), Map.of(), trafficKnown),
                     unreadyApplications,
                     primaries,
+                    blockedPrimaries,
                     List.of()));
             evacuation = decision.next();
             control = decision.control().orElse(control);
@@ -233,9 +235,22 @@ class EvacuationDeciderTest {
         simulation.run(30);
         assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
         assertThat(simulation.primaries).containsExactly(ORDERS);
+        assertThat(simulation.evacuation.stuck()).containsExactly(ORDERS);
         simulation.failingSwitchovers.clear();
-        simulation.run(1);
+        simulation.run(2);
         assertThat(simulation.primaries).isEmpty();
+        assertThat(simulation.evacuation.stuck()).isEmpty();
+    }
+
+    @Test
+    void reportsAPrimaryThatHasNoHealthyStandbyToMoveTo() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.blockedPrimaries.add(ORDERS);
+
+        simulation.run(30);
+
+        assertThat(simulation.evacuation.phase()).isEqualTo(Phase.EVACUATED);
+        assertThat(simulation.evacuation.stuck()).containsExactly(ORDERS);
     }
 
     @Test
@@ -264,6 +279,25 @@ class EvacuationDeciderTest {
         simulation.trafficKnown = true;
         simulation.run(1);
         assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+    }
+
+    @Test
+    void failbackHoldsItsStageWhileTrafficIsUnknown() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.run(30);
+        simulation.evacuation = EvacuationCommand.FAILBACK
+                .apply(simulation.evacuation, "back", simulation.now)
+                .orElseThrow();
+        simulation.trafficKnown = false;
+
+        simulation.run(100);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(10));
+
+        simulation.trafficKnown = true;
+        simulation.run(5);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(10));
+        simulation.run(20);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
     }
 
     @Test

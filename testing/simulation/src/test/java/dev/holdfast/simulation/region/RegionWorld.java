@@ -435,6 +435,7 @@ final class RegionWorld {
                 new RegionLoads(Map.of(SHOP, loads), Map.of(), true),
                 underprovisionedClusters(running),
                 List.of(),
+                List.of(),
                 List.of()));
         if (decision.control().isEmpty() || setControl(id, decision.control().get(), "evacuation")) {
             evacuations.put(id, decision.next());
