@@ -70,8 +70,10 @@ public record DrillActions(
                 : CallResult.failed("The error limit cannot be enforced: " + String.join("; ", failures) + ".");
     }
 
+    /** A step that cannot be checked is no obstacle; a check that could not be completed is. */
     private static boolean isUsable(DrPlanReadiness readiness) {
-        return readiness.status().compareTo(DrPlanReadiness.Status.AT_RISK) <= 0;
+        return readiness.checks().stream()
+                .allMatch(check -> check.status().compareTo(DrPlanReadiness.Status.AT_RISK) <= 0);
     }
 
     Sample sampleTraffic() {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Exports the last finished drill of each plan and mode. The values come from the store, so they survive restarts. */
 public final class DrillMetrics implements Reconciler<String>, SignalSource {
@@ -101,13 +102,24 @@ public final class DrillMetrics implements Reconciler<String>, SignalSource {
             if (report.state() == DrillReport.State.FAILED || missedObjective(report)) {
                 failed.put(report.mode(), report);
             } else if (hasPassed(report)) {
-                failed.remove(report.mode());
+                failed.computeIfPresent(report.mode(), (_, earlier) -> supersedes(report, earlier) ? null : earlier);
             }
         }
         return Signal.of(
                 AlertType.DRILL_OBJECTIVE_MISSED,
                 Map.of(Signal.PLAN, plan.value()),
                 failed.values().stream().findFirst().map(DrillReports::describe));
+    }
+
+    /** Returns whether a passed drill has measured each objective that an earlier drill of the same plan missed. */
+    private static boolean supersedes(DrillReport passed, DrillReport earlier) {
+        // A scratch restore never measures the whole plan, so its best verdict can be INCONCLUSIVE.
+        Predicate<DrillReport.Measurement> isEvidence = measurement -> passed.mode() == DrillMode.LIVE
+                ? measurement.verdict() == DrillReport.Verdict.MET
+                : measurement.measured().isPresent();
+        return !passed.planVersion().equals(earlier.planVersion())
+                || ((earlier.rto().verdict() != DrillReport.Verdict.MISSED || isEvidence.test(passed.rto()))
+                        && (earlier.rpo().verdict() != DrillReport.Verdict.MISSED || isEvidence.test(passed.rpo())));
     }
 
     private static boolean missedObjective(DrillReport report) {

@@ -49,14 +49,18 @@ public record RegionCommands(ServiceReplicas<RegionServiceApi> service, String k
     /** Waits for an evacuation that is already in progress, such as the automatic one of a failed region. */
     CallResult evacuate(DrStep.Evacuation declared) {
         Map<String, Object> request = Map.of("plan", Runbook.evacuationPlan(declared), "reason", reason);
-        String id = service.call(api -> api.regionStatus(declared.region()))
-                .evacuation()
+        RegionStatus region = service.call(api -> api.regionStatus(declared.region()));
+        String id = region.evacuation()
                 .orElseGet(() -> write("evacuate", Optional.empty(), api -> api.evacuate(declared.region(), request))
                         .id());
         // A replayed response is out of date.
         EvacuationStatus evacuation = service.call(api -> api.evacuation(id));
         return switch (evacuation.phase()) {
-            case "EVACUATED" -> CallResult.succeeded(evacuation.describe());
+            // The primaries of a failed region cannot switch over, and a later step may be the one that replaces them.
+            case "EVACUATED" ->
+                evacuation.remainingPrimaries().isEmpty() || region.failure().isPresent()
+                        ? CallResult.succeeded(evacuation.describe())
+                        : CallResult.pending(evacuation.describe());
             case "FAILING_BACK", "ENDED" -> CallResult.failed(evacuation.describe());
             default -> CallResult.pending(evacuation.describe());
         };

@@ -6,7 +6,9 @@ import dev.holdfast.api.RoutingControlRequest;
 import dev.holdfast.failover.drplan.decision.RegionStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -22,7 +24,17 @@ public interface RegionServiceApi {
 
     /** The part of region-service's {@code EvacuationView} that plans use. */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record EvacuationStatus(String id, String phase, int moved, String status, Optional<String> reason) {
+    record EvacuationStatus(
+            String id,
+            String phase,
+            int moved,
+            String status,
+            List<String> remainingPrimaries,
+            Optional<String> reason) {
+
+        public EvacuationStatus {
+            remainingPrimaries = Objects.requireNonNullElse(remainingPrimaries, List.of());
+        }
 
         String describe() {
             return "Evacuation %s is %s: %s.".formatted(id, phase, status);

@@ -46,7 +46,8 @@ final class OperationTracker implements OperationHandler<Action> {
         Optional<ClusterSnapshot> cluster =
                 graph.operation().subject().cluster().flatMap(view::clusterSnapshot);
         return new NodeOperationRules(
-                new OperationSnapshot(cluster, actions.gatewayAddresses(), observations(), timeouts), graph);
+                new OperationSnapshot(view.now(), cluster, actions.gatewayAddresses(), observations(), timeouts),
+                graph);
     }
 
     @Override

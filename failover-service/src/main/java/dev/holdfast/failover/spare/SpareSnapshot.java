@@ -2,6 +2,7 @@ package dev.holdfast.failover.spare;
 
 import dev.holdfast.failover.webhook.WebhookAction;
 import dev.holdfast.failover.webhook.WebhookClient.Response;
+import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.WebhookSettings;
@@ -233,7 +234,8 @@ record SpareSnapshot(
                 node.failover().priority(),
                 node.failover().spare(),
                 cluster.isInDisabledRegion(node) ? State.UNAVAILABLE : state(node, settings, health),
-                health.filter(NodeHealth::routable).map(NodeHealth::since),
+                // Time without a quorum is no evidence of stability.
+                health.filter(known -> known.status() == HealthStatus.HEALTHY).map(NodeHealth::since),
                 node.adminState() == AdminState.ENABLED,
                 isDown || isRejoining(node, settings, health));
     }

@@ -24,6 +24,7 @@ class DrillMetricsTest {
         List<DrillReport> reports = new ArrayList<>(List.of(
                 report(DrillMode.LIVE, DrillReport.State.SUCCEEDED, DrillReport.Verdict.MISSED),
                 report(DrillMode.LIVE, DrillReport.State.CANCELLED, DrillReport.Verdict.INCONCLUSIVE),
+                report(DrillMode.LIVE, DrillReport.State.SUCCEEDED, DrillReport.Verdict.INCONCLUSIVE),
                 report(DrillMode.DRY_RUN, DrillReport.State.SUCCEEDED, DrillReport.Verdict.INCONCLUSIVE)));
         assertThat(DrillMetrics.toSignal(PLAN, reports).summary())
                 .contains("LIVE drill of DR plan move", "RTO: MISSED");

@@ -85,16 +85,15 @@ class OperationReconcilerTest {
     }
 
     @Test
-    void reportsUnresponsiveGateway() {
+    void maintenanceFailsIfAGatewayDoesNotConfirmTheDrain() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.gatewayDown = true;
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.MAINTENANCE, node(1)));
         Operation ended = simulation.runUntilFinished(simulation.newReconciler("a"), id, TIMEOUT);
-        assertThat(ended.state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(step(ended, "await-idle", 1).detail())
-                .contains("0 requests")
-                .contains(SimulatedCluster.GATEWAY + " did not respond");
-        assertThat(simulation.adminState(1)).isEqualTo(AdminState.MAINTENANCE);
+                .contains("Cannot verify that node-1 is drained", SimulatedCluster.GATEWAY + " did not respond");
+        assertThat(simulation.adminState(1)).isEqualTo(AdminState.DRAINING);
     }
 
     @Test

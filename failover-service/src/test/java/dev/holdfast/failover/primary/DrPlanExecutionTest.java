@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.ReadinessReconciler;
@@ -16,8 +17,12 @@ import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.traffic.Limits;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.store.operation.Operation;
@@ -184,7 +189,12 @@ class DrPlanExecutionTest extends DrPlanTestBase {
         runUntil(() -> region.phase.equals("DRAINING"));
         replaceEngine();
         tick();
+        region.remainingPrimaries = List.of("db");
         region.phase = "EVACUATED";
+        int reads = region.evacuationReads.get();
+        runUntil(() -> region.evacuationReads.get() > reads + 2);
+        assertThat(step(id, "leave").state()).isEqualTo(StepState.RUNNING);
+        region.remainingPrimaries = List.of();
         completeChild();
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
@@ -234,6 +244,28 @@ class DrPlanExecutionTest extends DrPlanTestBase {
                         .gauge()
                         .value())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void readinessIsUnknownIfNothingCanBeChecked() {
+        DrPlan plan = declareSteps("- {id: ask, approval: {message: Proceed}}");
+
+        assertThat(assessor.assess(plan.declaration()).status()).isEqualTo(DrPlanReadiness.Status.UNKNOWN);
+    }
+
+    @Test
+    void capacityIsUnknownWithoutTrafficReports() {
+        DrPlan plan = declareSteps("- {id: leave, evacuation: {region: eu}}");
+        assertThat(assessor.assess(plan.declaration()).status()).isEqualTo(DrPlanReadiness.Status.READY);
+
+        store.change(change -> {
+            Cluster shop = change.cluster(new ClusterId("shop")).orElseThrow();
+            change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared a capacity"));
+            Limits limits = HoldfastJson.jsonMapper().readValue("{\"nodeRate\": 100}", Limits.class);
+            return change.put(new Cluster(shop.id(), shop.settings().withLimits(limits), shop.version()));
+        });
+
+        assertThat(assessor.assess(plan.declaration()).status()).isEqualTo(DrPlanReadiness.Status.UNKNOWN);
     }
 
     @Test

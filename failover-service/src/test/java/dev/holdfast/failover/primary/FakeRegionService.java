@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,6 +54,8 @@ final class FakeRegionService implements AutoCloseable {
     private final ClusterStateStore store;
     private final HttpServer server;
     private final Map<String, Response> responses = new HashMap<>();
+    volatile List<String> remainingPrimaries = List.of();
+    final AtomicInteger evacuationReads = new AtomicInteger();
     private volatile String evacuationReason = "";
 
     FakeRegionService(ClusterStateStore store) {
@@ -116,9 +119,23 @@ final class FakeRegionService implements AutoCloseable {
     }
 
     private Response evacuation() {
+        evacuationReads.incrementAndGet();
         int moved = phase.equals("EVACUATED") || phase.equals("FAILING_BACK") ? 100 : 0;
         return new Response(
-                200, Map.of("id", "eu-1", "phase", phase, "moved", moved, "status", "ok", "reason", evacuationReason));
+                200,
+                Map.of(
+                        "id",
+                        "eu-1",
+                        "phase",
+                        phase,
+                        "moved",
+                        moved,
+                        "status",
+                        "ok",
+                        "remainingPrimaries",
+                        remainingPrimaries,
+                        "reason",
+                        evacuationReason));
     }
 
     private Response write(String path, JsonNode body, @Nullable String ifMatch) {

@@ -226,6 +226,19 @@ class SpareReconcilerTest {
     }
 
     @Test
+    void timeWithoutAVerdictDoesNotCountTowardStabilization() {
+        setHealth(A, HealthStatus.UNHEALTHY);
+        reconcile();
+        setHealth(A, HealthStatus.HEALTHY);
+        setHealth(A, HealthStatus.UNKNOWN);
+
+        now = now.plus(Duration.ofHours(1));
+        reconcile();
+
+        assertThat(takesTraffic(SPARE)).isTrue();
+    }
+
+    @Test
     void replacesDrainedNode() {
         store.change(change -> {
             change.record(

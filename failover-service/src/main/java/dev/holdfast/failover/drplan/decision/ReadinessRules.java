@@ -168,6 +168,12 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
                     Status.AT_RISK,
                     "At their current size, the other regions cannot take all traffic of %s.".formatted(overloaded));
         }
+        boolean hasCapacityLimit = view.clusters().stream()
+                .filter(cluster -> covers(control, cluster.id()))
+                .anyMatch(cluster -> cluster.settings().limits().nodeRate().isPresent());
+        if (hasCapacityLimit && region.impact().share().isEmpty()) {
+            return check(CheckType.CAPACITY, Status.UNKNOWN, "The gateways do not report their traffic.");
+        }
         return check(
                 CheckType.CAPACITY,
                 Status.READY,

@@ -18,8 +18,9 @@ public record RegionStatus(Optional<String> failure, Impact impact, Optional<Str
     /**
      * The load on the other regions without this one.
      *
+     * @param share the region's percentage of all traffic; empty while the gateways do not report it
      * @param utilization the highest of any cluster, in percent; empty if it is not measured
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Impact(Optional<Integer> utilization, List<ClusterId> overloaded) {}
+    public record Impact(Optional<Integer> share, Optional<Integer> utilization, List<ClusterId> overloaded) {}
 }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /**
  * Whether a plan could be expected to succeed now.
  *
- * @param status the worst status of the checks
+ * @param status the worst status of the checks; {@code UNKNOWN} if no step can be checked
  */
 public record DrPlanReadiness(Status status, Instant assessedAt, List<Check> checks) {
 
@@ -43,7 +43,7 @@ public record DrPlanReadiness(Status status, Instant assessedAt, List<Check> che
         Status worst = checks.stream()
                 .map(Check::status)
                 .max(Comparator.naturalOrder())
-                .orElse(Status.READY);
+                .orElse(Status.UNKNOWN);
         return new DrPlanReadiness(worst, now, checks);
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.maintenance.decision;
 
+import dev.holdfast.failover.maintenance.decision.OperationObservations.GatewayResult;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.NodeId;
@@ -20,6 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** The handler of one step on one node, and the facts that its guards, actions and status messages query. */
 record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) implements StepHandler<Action> {
@@ -187,10 +190,8 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
         return switch (kind()) {
             case AWAIT_PEERS, AWAIT_STANDBYS -> timeouts.peersTimeout();
             case DRAIN, MAINTENANCE, ENABLE, WITHDRAW -> timeouts.commandTimeout();
-            case AWAIT_IDLE ->
-                requested
-                        .timeout()
-                        .orElseGet(() -> clusterSnapshot().cluster().settings().drainTimeout());
+            // The extra time is for gateways that have not confirmed the change yet.
+            case AWAIT_IDLE -> drainTimeout().plus(timeouts.commandTimeout());
             case RESTART ->
                 requested
                         .restartTimeout()
@@ -206,6 +207,23 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
                         ? requested.timeout().orElse(timeouts.healthyTimeout())
                         : requested.healthyTimeout().orElse(timeouts.healthyTimeout());
         };
+    }
+
+    /** Returns how long in-flight requests may take to finish. */
+    Duration drainTimeout() {
+        return parameters()
+                .timeout()
+                .orElseGet(() -> clusterSnapshot().cluster().settings().drainTimeout());
+    }
+
+    /** Returns whether at least one gateway is known, and the latest result of each satisfies the condition. */
+    boolean allGateways(BiPredicate<Node, @Nullable GatewayResult> condition) {
+        Map<String, GatewayResult> results = observations().gateways().getOrDefault(nodeId(), Map.of());
+        List<String> gateways = snapshot().gateways();
+        return !gateways.isEmpty()
+                && node().filter(node ->
+                                gateways.stream().allMatch(gateway -> condition.test(node, results.get(gateway))))
+                        .isPresent();
     }
 
     Duration serverRestartTimeout() {

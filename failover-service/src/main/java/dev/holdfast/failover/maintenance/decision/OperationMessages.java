@@ -38,6 +38,7 @@ final class OperationMessages {
             case GATEWAYS_IDLE ->
                 "All %d gateways report no in-flight requests to %s."
                         .formatted(context.snapshot().gateways().size(), id);
+            case DRAIN_TIMEOUT_ELAPSED -> drainTimeoutDetail(context, format(context.drainTimeout()));
             case RESTART_COMPLETED -> "The restart hook reported that the old process exited.";
             case RESTART_REJECTED -> "The restart hook rejected the request: " + lastRestartResult(context);
             case CHECKS_PASSED ->
@@ -78,8 +79,8 @@ final class OperationMessages {
                             + " hook, so this step waits up to %s for an operator.")
                     .formatted(context.nodeId(), context.operation().id(), format(context.timeout()));
         }
-        return "Waiting up to %s %s."
-                .formatted(format(context.timeout()), context.kind().waitDescription());
+        Duration limit = context.kind() == StepKind.AWAIT_IDLE ? context.drainTimeout() : context.timeout();
+        return "Waiting up to %s %s.".formatted(format(limit), context.kind().waitDescription());
     }
 
     private static String timeoutDetail(NodeStep context) {
@@ -90,7 +91,10 @@ final class OperationMessages {
             case DRAIN ->
                 context.hasEnoughPeers() ? adminStateNotStored(context, timeout) : tooFewPeers(context, timeout);
             case MAINTENANCE, ENABLE, WITHDRAW -> adminStateNotStored(context, timeout);
-            case AWAIT_IDLE -> drainTimeoutDetail(context, timeout);
+            case AWAIT_IDLE ->
+                ("Cannot verify that %s is drained after %s: %s. Repair or remove the gateway, or repeat the"
+                                + " operation with force=true.")
+                        .formatted(id, timeout, describePendingGateways(context));
             case RESTART ->
                 context.restartHook().isPresent()
                         ? "The restart hook did not report within %s that the old process exited: %s."
@@ -137,36 +141,49 @@ final class OperationMessages {
     }
 
     /** Lists every gateway that still has requests or connections to the node, or does not respond. */
-    private static String drainTimeoutDetail(NodeStep context, String timeout) {
-        Map<String, GatewayResult> results = context.observations().gateways().getOrDefault(context.nodeId(), Map.of());
-        int requests = 0;
-        int connections = 0;
-        List<String> pendingGateways = new ArrayList<>();
+    private static GatewayResult resultOf(NodeStep context, String gateway) {
+        return context.observations()
+                .gateways()
+                .getOrDefault(context.nodeId(), Map.of())
+                .getOrDefault(gateway, new GatewayResult.Unreachable("not queried yet"));
+    }
+
+    private static String describePendingGateways(NodeStep context) {
+        List<String> pending = new ArrayList<>();
         for (String gateway : context.snapshot().gateways()) {
-            GatewayResult result = results.getOrDefault(gateway, new GatewayResult.Unreachable("not queried yet"));
+            GatewayResult result = resultOf(context, gateway);
             switch (result) {
                 case GatewayResult.Unreachable unreachable ->
-                    pendingGateways.add("%s did not respond (%s)".formatted(gateway, unreachable.reason()));
+                    pending.add("%s did not respond (%s)".formatted(gateway, unreachable.reason()));
                 case GatewayResult.Responded(var view) -> {
-                    requests += view.outstanding();
-                    connections += view.connections();
-                    if (!view.drained()) {
-                        pendingGateways.add("%s has %d".formatted(gateway, view.outstanding() + view.connections()));
-                    } else if (!context.node()
-                            .map(node -> StepGuard.isIdle(node, result))
-                            .orElse(true)) {
-                        pendingGateways.add("%s still routes by revision %s".formatted(gateway, view.tableRevision()));
+                    if (context.node()
+                            .filter(node -> !StepGuard.hasApplied(node, result))
+                            .isPresent()) {
+                        pending.add("%s still routes by revision %s".formatted(gateway, view.tableRevision()));
+                    } else if (!view.drained()) {
+                        pending.add("%s has %d".formatted(gateway, view.outstanding() + view.connections()));
                     }
                 }
             }
         }
-        String gatewayDetails = String.join("; ", pendingGateways);
+        return String.join("; ", pending);
+    }
+
+    private static String drainTimeoutDetail(NodeStep context, String timeout) {
+        int requests = 0;
+        int connections = 0;
+        for (String gateway : context.snapshot().gateways()) {
+            if (resultOf(context, gateway) instanceof GatewayResult.Responded(var view)) {
+                requests += view.outstanding();
+                connections += view.connections();
+            }
+        }
         String remaining = connections == 0
                 ? "%d requests are still in flight and may be interrupted".formatted(requests)
                 : requests == 0
                         ? "%d connections are still open".formatted(connections)
                         : "%d requests and %d connections are still active".formatted(requests, connections);
-        return "After %s, %s: %s.".formatted(timeout, remaining, gatewayDetails);
+        return "After %s, %s: %s.".formatted(timeout, remaining, describePendingGateways(context));
     }
 
     private static String describeNoTraffic(NodeStep context, String timeout) {

@@ -36,11 +36,9 @@ final class OperationTransitions {
                 .add(StepGuard.STOPPING, SKIPPED, "the node returns to service")
                 .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "the node was enabled again or is already in maintenance")
                 .add(StepGuard.GATEWAYS_IDLE, SUCCEEDED, "the node has no in-flight requests")
+                .add(StepGuard.DRAIN_TIMEOUT_ELAPSED, SUCCEEDED, "remaining requests may be interrupted")
                 .add(StepGuard.TIMED_OUT_WITHOUT_GATEWAYS, FAILED, "the drain cannot be verified")
-                .add(
-                        StepGuard.TIMED_OUT,
-                        SUCCEEDED,
-                        "the drain timeout elapsed; remaining requests may be interrupted");
+                .add(StepGuard.TIMED_OUT, FAILED, "a gateway may still send requests to the node");
         table.of(StepKind.MAINTENANCE)
                 .add(StepGuard.CHANGED_EXTERNALLY, FAILED, "the node was enabled again")
                 .add(StepGuard.IS_IN_MAINTENANCE, SUCCEEDED, "the admin state is stored")

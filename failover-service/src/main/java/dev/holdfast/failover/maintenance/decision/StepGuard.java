@@ -6,8 +6,6 @@ import dev.holdfast.failover.maintenance.decision.OperationObservations.RestartR
 import dev.holdfast.model.replication.MaintenanceTasks.Restart;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +24,16 @@ enum StepGuard {
     IS_IN_MAINTENANCE("the node is in MAINTENANCE", context -> context.hasAdminState(AdminState.MAINTENANCE)),
     IS_ENABLED("the node is ENABLED", context -> context.hasAdminState(AdminState.ENABLED)),
     CHANGED_EXTERNALLY("another user changed the node's admin state", NodeStep::isChangedExternally),
-    GATEWAYS_IDLE("every gateway has applied the change and has no in-flight requests to the node", context -> {
-        Map<String, GatewayResult> results = context.observations().gateways().getOrDefault(context.nodeId(), Map.of());
-        Optional<Node> node = context.node();
-        return !context.snapshot().gateways().isEmpty()
-                && node.isPresent()
-                && context.snapshot().gateways().stream().allMatch(gateway -> isIdle(node.get(), results.get(gateway)));
-    }),
+    GATEWAYS_IDLE(
+            "every gateway has applied the change and has no in-flight requests to the node",
+            context -> context.allGateways(StepGuard::isIdle)),
+    DRAIN_TIMEOUT_ELAPSED(
+            "the drain timeout elapsed, and every gateway has applied the change or the operation is forced",
+            context -> !context.snapshot()
+                            .now()
+                            .isBefore(context.step().startedAt().orElseThrow().plus(context.drainTimeout()))
+                    && context.allGateways(
+                            (node, result) -> context.parameters().force() || hasApplied(node, result))),
     RESTART_COMPLETED(
             "the restart hook reported that the old process exited",
             context -> restartResult(context) instanceof RestartResult.Completed),
@@ -109,10 +110,16 @@ enum StepGuard {
 
     /** Returns whether the gateway has applied the node's change and has no in-flight requests to it. */
     static boolean isIdle(Node node, @Nullable GatewayResult result) {
+        return hasApplied(node, result)
+                && result instanceof GatewayResult.Responded responded
+                && responded.view().drained();
+    }
+
+    /** Returns whether the gateway confirms that it sends no new requests to the node. */
+    static boolean hasApplied(Node node, @Nullable GatewayResult result) {
         return result instanceof GatewayResult.Responded responded
                 && !node.version().isAfter(responded.view().tableRevision())
-                && !responded.view().takesTraffic()
-                && responded.view().drained();
+                && !responded.view().takesTraffic();
     }
 
     private static @Nullable RestartResult restartResult(NodeStep context) {

@@ -176,6 +176,23 @@ class OperationTransitionsTest {
     }
 
     @Test
+    void drainFailsIfOneGatewayIsSilentOrStale() {
+        Inputs inputs = new Inputs();
+        inputs.adminState = AdminState.DRAINING;
+        inputs.now = START.plus(Duration.ofDays(1));
+        inputs.operationObservations = gateway(new Revision(CHANGED.value() - 1), 0);
+        assertThat(step(decide(StepKind.AWAIT_IDLE, StepState.RUNNING, inputs), StepKind.AWAIT_IDLE)
+                        .state())
+                .isEqualTo(StepState.FAILED);
+
+        inputs.operationObservations = gateway(CHANGED, 0);
+        inputs.gateways = List.of(SimulatedCluster.GATEWAY, "silent");
+        assertThat(step(decide(StepKind.AWAIT_IDLE, StepState.RUNNING, inputs), StepKind.AWAIT_IDLE)
+                        .state())
+                .isEqualTo(StepState.FAILED);
+    }
+
+    @Test
     void drainWaitsForNewGatewaysAndForAnEmptyGatewayList() {
         Inputs inputs = new Inputs();
         inputs.adminState = AdminState.DRAINING;
@@ -217,6 +234,7 @@ class OperationTransitionsTest {
     private static NodeOperationRules rules(Inputs inputs, StepGraph graph) {
         return new NodeOperationRules(
                 new OperationSnapshot(
+                        inputs.now,
                         Optional.of(clusterSnapshot(inputs)),
                         inputs.gateways,
                         inputs.operationObservations,
@@ -280,6 +298,10 @@ class OperationTransitionsTest {
             case SERVER_RESTARTED -> inputs.primary = restarted(MaintenanceTasks.Restart.State.DONE);
             case SERVER_RESTART_ABORTED -> inputs.primary = restarted(MaintenanceTasks.Restart.State.ABORTED);
             case BECAME_PRIMARY -> inputs.primary = unstableRecord(NODE);
+            case DRAIN_TIMEOUT_ELAPSED -> {
+                inputs.operationObservations = gateway(CHANGED, 1);
+                inputs.now = START.plus(Duration.ofDays(1));
+            }
             case TIMED_OUT_WITHOUT_GATEWAYS -> {
                 inputs.gateways = List.of();
                 inputs.now = START.plus(Duration.ofDays(1));
