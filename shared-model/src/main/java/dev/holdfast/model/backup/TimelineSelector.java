@@ -168,6 +168,29 @@ final class TimelineSelector {
     }
 
     private Optional<String> findReusedId() {
+        return findForeignHistoryFile().or(this::findForeignSegments);
+    }
+
+    /**
+     * A promotion overwrites another server's history file, but not its segments. They begin before the fork, and their
+     * commits are older than the parent timeline's.
+     */
+    private Optional<String> findForeignSegments() {
+        Timeline current = current();
+        long fork = catalog.segmentOf(current.start().at());
+        return catalog.rangeOf(current, fork)
+                .filter(range -> range.firstSegment() < fork)
+                .flatMap(this::lastCommitOf)
+                .filter(last -> catalog.commits().stream()
+                        .anyMatch(commit -> commit.time().isAfter(last.time())
+                                && current.forkFrom(commit.timeline())
+                                        .filter(commit.lsn()::isBefore)
+                                        .isPresent()))
+                .map(_ -> "Two servers have used timeline ID %d: the archived WAL is older than that timeline."
+                        .formatted(current.id()));
+    }
+
+    private Optional<String> findForeignHistoryFile() {
         return known.map(history -> history.lineage().getLast())
                 .filter(start -> !start.at().equals(Lsn.ZERO))
                 .flatMap(start -> Optional.of(catalog.timeline(start.timeline()))

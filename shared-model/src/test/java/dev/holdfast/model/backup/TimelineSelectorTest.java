@@ -87,6 +87,19 @@ class TimelineSelectorTest {
     }
 
     @Test
+    void rejectsSegmentsThatAnotherServerLeftOnPrimaryTimeline() throws Exception {
+        Timeline primary = timeline(Optional.empty(), 7);
+        RecoveryPlanner blocked =
+                planner(catalog(BACKUPS, List.of(wal(1, 1, 6), new WalRange(2, 4, 8, minute(5))), primary), primary);
+        RecoveryPlanner continued = planner(catalog(BACKUPS, List.of(wal(1, 1, 6), wal(2, 4, 8)), primary), primary);
+
+        assertThatThrownBy(() -> blocked.plan(LATEST, true))
+                .hasMessageContaining("Two servers have used timeline ID 2");
+        assertThat(blocked.windows()).isEmpty();
+        assertThat(continued.plan(LATEST, false).lastSegment()).isEqualTo(8);
+    }
+
+    @Test
     void replacesMissingHistoryFileWithKnownLineage() throws Exception {
         RecoveryPlanner planner = planner(catalog(BACKUPS, List.of(wal(1, 1, 3), wal(2, 4, 8))), SECOND);
 
