@@ -291,7 +291,7 @@ class RestorePreviewOnPostgresIT {
         }
 
         JobAction closeAction() {
-            return new JobAction.ClosePreview(restore, Map.of());
+            return new JobAction.ClosePreview(restore, Map.of(), Optional.of(1));
         }
 
         /** Returns the port. The job's timeout bounds the wait. */

@@ -6,6 +6,8 @@ import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.job.PolledStep;
 import dev.holdfast.failover.job.StepCall;
+import dev.holdfast.model.backup.ClusterHistory;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.Operations;
@@ -111,8 +113,12 @@ record PreviewSteps(
                 .flatMap(result -> PolledStep.failed(result.detail()));
     }
 
-    Optional<StepResult> close(OperationStep step) {
-        return run(JobClient.jobId(operation.id(), step), new JobAction.ClosePreview(recoveryJob(), parameters()));
+    /** Later restores find the writes before the cutover on the timeline that the source has reached by now. */
+    Optional<StepResult> close(OperationStep step, Optional<ClusterSnapshot> source) {
+        Optional<Integer> timeline = source.flatMap(BackupOperations::history).map(ClusterHistory::timeline);
+        return run(
+                JobClient.jobId(operation.id(), step),
+                new JobAction.ClosePreview(recoveryJob(), parameters(), timeline));
     }
 
     private Optional<StepResult> run(UUID job, JobAction action) {

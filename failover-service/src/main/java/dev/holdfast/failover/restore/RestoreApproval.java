@@ -6,6 +6,7 @@ import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.operation.Operations;
@@ -72,9 +73,15 @@ final class RestoreApproval {
                     "Node " + parameters.node() + " has the copy and would become the primary. Enable it and remove any"
                             + " nofailover tag, and approve again.");
         }
-        int timeline = cluster.primary()
-                .map(primary -> primary.record().primaryState().highestTimeline())
-                .orElse(0);
+        if (cluster.primary()
+                .map(primary -> primary.record().phase())
+                .filter(phase -> phase == FailoverPhase.FENCING || phase == FailoverPhase.PROMOTING)
+                .isPresent()) {
+            throw new ProblemException(
+                    ProblemCode.CLUSTER_NOT_READY,
+                    "The primary of cluster " + id + " is being replaced. Approve again when that has ended.");
+        }
+        int timeline = highestTimeline(cluster);
         if (timeline > parameters.reservedTimeline()) {
             throw new ProblemException(
                     ProblemCode.CLUSTER_NOT_READY,
@@ -86,13 +93,22 @@ final class RestoreApproval {
 
     /** Takes the lock on the cluster's nodes and lets the restore continue. Throws like {@link #check}. */
     static Operation approve(StateChange change, Operation restore, Optional<ClusterId> confirm, String operator) {
-        ClusterId id = check(change, restore, confirm).cluster().id();
+        ClusterSnapshot cluster = check(change, restore, confirm);
+        ClusterId id = cluster.cluster().id();
         Map<String, Object> parameters = new HashMap<>(restore.parameters());
         parameters.put("confirmed", confirm.isPresent());
+        // The copy is about to record which timeline it replaces, so no further promotion may precede the cutover.
+        parameters.put("reservedTimeline", highestTimeline(cluster));
         return Operations.approve(
                 change,
                 restore.redefined(RestoreOperations.locks(id, true), parameters),
                 Optional.of(PreviewSteps.AWAIT_APPROVAL),
                 operator);
+    }
+
+    private static int highestTimeline(ClusterSnapshot cluster) {
+        return cluster.primary()
+                .map(primary -> primary.record().primaryState().highestTimeline())
+                .orElse(0);
     }
 }

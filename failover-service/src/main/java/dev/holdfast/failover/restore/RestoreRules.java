@@ -95,7 +95,7 @@ final class RestoreRules implements OperationRules<StepCall> {
                         step,
                         "Stopping the read-only server.",
                         CUTOVER_TIMEOUT,
-                        node -> preview(node).close(step));
+                        node -> preview(node).close(step, source));
             case RestoreOperations.CHECK_NODES ->
                 onNode(
                         step,

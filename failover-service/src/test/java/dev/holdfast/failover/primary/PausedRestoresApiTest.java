@@ -136,6 +136,22 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
 
         assertInstalledAfterApproval(id);
         assertThat(CLUSTERS.primary(db).record().primaryState().timeline()).isGreaterThan(3);
+        assertThat(agent("b").backups.jobs(JobAction.ClosePreview.class))
+                .extracting(request -> ((JobAction.ClosePreview) request.action()).replacedTimeline())
+                .containsExactly(Optional.of(3));
+    }
+
+    @Test
+    void failoverAfterTheApprovalFailsTheRestore() throws Exception {
+        OperationId id = startAndPause();
+        approve(id, CONFIRMED).andExpect(status().isAccepted());
+
+        failOver();
+        agent("a").reconnect();
+        CLUSTERS.setVerdict(db, agent("a").node, HealthStatus.HEALTHY);
+
+        assertThat(finish(id).state()).isEqualTo(OperationState.FAILED);
+        assertThat(agents()).allMatch(agent -> agent.restoredBy.isEmpty());
     }
 
     @Test

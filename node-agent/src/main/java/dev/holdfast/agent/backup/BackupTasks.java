@@ -111,8 +111,8 @@ final class BackupTasks implements JobRunner {
             case JobAction.VerifyBackup verify -> verify(id, location, repositories.open(location), verify, progress);
             case JobAction.OpenPreview(var restore, var parameters) ->
                 succeeded(id, preview.serve(restore, () -> copyParameters(parameters), parameters, progress));
-            case JobAction.ClosePreview(var restore, var parameters) ->
-                succeeded(id, preview.close(restore, copyParameters(parameters)));
+            case JobAction.ClosePreview(var restore, var parameters, var replaced) ->
+                succeeded(id, preview.close(restore, copyParameters(parameters), replaced));
         };
     }
 

@@ -128,9 +128,11 @@ final class RestorePreview {
     /**
      * Ends the preview for good, and leaves the copy as recovery did: promoted and cleanly stopped.
      *
+     * @param replacedTimeline takes the place of the one that was recorded before the preview
      * @throws PostgresException if the data is not staged, may have been changed, or does not start
      */
-    String close(UUID restore, Map<String, String> base) throws IOException, PostgresException, InterruptedException {
+    String close(UUID restore, Map<String, String> base, Optional<Integer> replacedTimeline)
+            throws IOException, PostgresException, InterruptedException {
         lock.lockInterruptibly();
         try (server) {
             requireStaged(restore);
@@ -145,6 +147,9 @@ final class RestorePreview {
                 server.configure(parameters);
                 server.start(() -> {});
                 server.stop();
+                if (replacedTimeline.isPresent()) {
+                    staged.recordReplacedTimeline(replacedTimeline.get());
+                }
                 copyFile(savedAutoConfiguration(), autoConfiguration());
                 DurableFile.rename(staged.previewMarker(), closedMarker());
             }

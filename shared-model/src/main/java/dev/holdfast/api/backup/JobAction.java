@@ -65,8 +65,14 @@ public sealed interface JobAction {
      */
     record OpenPreview(@NotNull UUID restore, @NotNull Map<String, String> parameters) implements JobAction {}
 
-    /** Ends the preview of a staged restore for good. Succeeds only if the data is unchanged and can be installed. */
-    record ClosePreview(@NotNull UUID restore, @NotNull Map<String, String> parameters) implements JobAction {}
+    /**
+     * Ends the preview of a staged restore for good. Succeeds only if the data is unchanged and can be installed.
+     *
+     * @param replacedTimeline the source's timeline, which may have changed during the preview; empty if it is unknown
+     */
+    record ClosePreview(
+            @NotNull UUID restore, @NotNull Map<String, String> parameters, Optional<Integer> replacedTimeline)
+            implements JobAction {}
 
     /**
      * Restores into a scratch instance, checks it, deletes it, and marks the backup as verified.

@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -47,7 +48,7 @@ class PausedRestoreIT {
         assertThat(holdfast.run("get backups --cluster db")).contains("Recovery windows:");
         holdfast.run("verify db --snapshot inspected --wait");
 
-        JsonNode discarded = pause();
+        JsonNode discarded = pause("--snapshot inspected");
         String uri = discarded.at("/preview/uri").asString();
         assertThat(sql(uri, COUNT)).isEqualTo("100");
         assertThatThrownBy(() -> sql(uri, "DELETE FROM public.inspected")).hasMessageContaining("read-only");
@@ -56,7 +57,7 @@ class PausedRestoreIT {
         assertThat(quickstart.data().resolve(discarded.at("/preview/node").asString() + "/data.restore"))
                 .doesNotExist();
 
-        JsonNode restore = pause();
+        JsonNode restore = pause("--snapshot inspected");
         String id = restore.at("/operation/id").asString();
         killAndAwaitRestart(restore.at("/preview/node").asString());
         // The default quickstart runs the control services in one process.
@@ -73,19 +74,28 @@ class PausedRestoreIT {
         assertThat(sql(waiting.at("/preview/uri").asString(), COUNT)).isEqualTo("100");
         assertThat(sql(cluster, COUNT)).isEqualTo("0");
 
+        sql(cluster, "INSERT INTO public.inspected VALUES (0)");
+        Instant beforeCutover = Instant.now();
+        sql(cluster, "INSERT INTO public.inspected VALUES (-1)");
+
         holdfast.run("approve " + id, "", 3);
         holdfast.run("approve " + id + " --confirm db --wait");
 
         database.awaitHealthy(TIMEOUT);
         assertThat(sql(cluster, COUNT)).isEqualTo("100");
+        JsonNode undo = pause("--time " + beforeCutover);
+        assertThat(sql(undo.at("/preview/uri").asString(), COUNT))
+                .as("the writes after the failovers are still recoverable")
+                .isEqualTo("1");
+        holdfast.run("discard " + undo.at("/operation/id").asString() + " --wait");
         holdfast.run("verify db --wait");
         holdfast.run("snapshot db inspected --delete --wait");
         assertThat(holdfast.run("get snapshots --cluster db")).doesNotContain("inspected");
     }
 
-    private JsonNode pause() throws Exception {
+    private JsonNode pause(String target) throws Exception {
         return JsonMapper.shared()
-                .readTree(holdfast.run("restore db --snapshot inspected --pause-before-cutover --wait -o json"));
+                .readTree(holdfast.run("restore db " + target + " --pause-before-cutover --wait -o json"));
     }
 
     private void killAndAwaitRestart(String process) throws Exception {
