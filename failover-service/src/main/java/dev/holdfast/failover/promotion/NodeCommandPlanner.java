@@ -165,11 +165,13 @@ record NodeCommandPlanner(FailoverConditions conditions) {
         conditions.primaryState().lease().ifPresent(lease -> {
             Duration declared = conditions.policy().timing().lease();
             Duration granted = declared.compareTo(lease.maxDuration()) < 0 ? declared : lease.maxDuration();
-            boolean due = report.exposure()
-                    .leaseRemaining()
-                    .filter(remaining ->
-                            remaining.compareTo(granted.multipliedBy(3).dividedBy(4)) >= 0)
-                    .isEmpty();
+            // A stopped primary is resumed only under a lease of the current epoch, however long the last one lasts.
+            boolean due = !conditions.isInCurrentEpoch(report)
+                    || report.exposure()
+                            .leaseRemaining()
+                            .filter(remaining ->
+                                    remaining.compareTo(granted.multipliedBy(3).dividedBy(4)) >= 0)
+                            .isEmpty();
             if (due) {
                 commands.add(new NodeCommand.Lease(
                         report.node(),

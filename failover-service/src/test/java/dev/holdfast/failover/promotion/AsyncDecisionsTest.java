@@ -361,6 +361,15 @@ class AsyncDecisionsTest {
     }
 
     @Test
+    void abortedSwitchoverDoesNotWaitUntilLeaseIsDueForRenewal() {
+        FailoverScenario failoverScenario = switchingOver();
+        failoverScenario.exposure = new DataLossExposure(Optional.of(LEASE), Optional.empty(), List.of());
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+
+        assertThat(failoverScenario.decide().commands()).hasAtLeastOneElementOfType(NodeCommand.Lease.class);
+    }
+
+    @Test
     void abortsSwitchoverWhenAllCandidatesDetachedTooEarly() {
         FailoverScenario failoverScenario = switchingOver();
         failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
