@@ -2,6 +2,7 @@ package dev.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
@@ -13,9 +14,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -175,6 +178,96 @@ class ArchiveOnPostgresIT {
             Awaitility.await().atMost(TIMEOUT).until(() -> Files.notExists(replaced));
             assertThat(files)
                     .allSatisfy(file -> assertThat(archive.resolve(file)).exists());
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void retainsExpiredDataUntilItsWalIsReadAndArchived() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = withArchive("db-1", binDir)
+                        .with("holdfast.agent.replaced-data-retention", "0s")
+                        .start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            Path closed = Files.createFile(archive.resolve("closed"));
+            List<String> files = writeWalAndKillPrimary(a, b);
+            promote(b);
+            Path replaced =
+                    Path.of(a.execute(2, 4, new CommandAction.Reinitialize(b.node, b.address(), Optional.empty()))
+                            .retainedDirectory()
+                            .orElseThrow());
+            // The agent looks for expired data every 10 s.
+            Awaitility.await().during(Duration.ofSeconds(12)).atMost(TIMEOUT).until(() -> Files.exists(replaced));
+
+            // The volume that holds the WAL is not mounted.
+            a.stopAgent();
+            Path volume = Files.createDirectory(tempDirectory.resolve("volume"));
+            Path unmounted = Files.move(replaced.resolve("pg_wal"), tempDirectory.resolve("unmounted"));
+            Files.createSymbolicLink(replaced.resolve("pg_wal"), volume);
+            Files.delete(closed);
+            a.start();
+            Awaitility.await().during(Duration.ofSeconds(12)).atMost(TIMEOUT).until(() -> Files.exists(replaced));
+            assertThat(a.report().exposure().conditions().problems())
+                    .anySatisfy(problem -> assertThat(problem.description()).contains(replaced.toString()));
+
+            Files.move(unmounted, volume, StandardCopyOption.ATOMIC_MOVE);
+            Awaitility.await().atMost(TIMEOUT).until(() -> Files.notExists(replaced));
+            awaitArchived(files, b);
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void leftoverWalDoesNotChangeArchivingErrorOfServer() throws Exception {
+        try (BackupNode node = new BackupNode("db-1", tempDirectory, TestPostgresBinaries.binDir(), "")) {
+            node.create(BackupNode.location(Map.of("directory", archive.toString())));
+            Path scripts = node.agent.directory.resolve("pgdata.backup");
+            node.agent.execute(1, 2, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+            String repository =
+                    Files.readString(scripts.resolve("repositories")).strip();
+            Path error = Files.writeString(scripts.resolve("archive-" + repository + ".error"), "the server's error");
+            String file = "00000009.history";
+            ProcessBuilder command = new ProcessBuilder(
+                            "sh", scripts.resolve("archive").toString(), file, file)
+                    .directory(tempDirectory.toFile());
+            command.environment().put(LeftoverWalArchiver.ENVIRONMENT_VARIABLE, "1");
+
+            assertThat(command.start().waitFor()).isNotZero();
+            Files.writeString(tempDirectory.resolve(file), "8\t0/1000000\ttest\n");
+            assertThat(command.start().waitFor()).isZero();
+
+            assertThat(error).hasContent("the server's error");
+        }
+    }
+
+    /** With {@code archive_mode = on}, a standby removes old segments whether or not they are archived. */
+    @Test
+    @Tag("system")
+    void formerPrimaryKeepsUnarchivedWalThatItsServerRemoves() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = withArchive("db-1", binDir)
+                        .with("holdfast.agent.postgres.parameters.wal_keep_size", "0")
+                        .start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            Path closed = Files.createFile(archive.resolve("closed"));
+            List<String> files = writeWalAndKillPrimary(a, b);
+            promote(b);
+            a.execute(2, 4, b.followAction());
+            Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .until(() -> a.report().stateDetail().isPresent());
+            Awaitility.await()
+                    .pollInterval(Duration.ofSeconds(1))
+                    .atMost(TIMEOUT)
+                    .until(() -> {
+                        b.sql("CHECKPOINT");
+                        a.sql("CHECKPOINT");
+                        return Files.notExists(a.data().resolve("pg_wal").resolve(files.getFirst()));
+                    });
+
+            Files.delete(closed);
+
+            awaitArchived(files, b);
         }
     }
 

@@ -37,11 +37,15 @@ final class ArchiveScripts {
     /**
      * Succeeds only if every repository has the file, and turns every other exit code into one that PostgreSQL retries.
      * PostgreSQL offers no later file until then, so the repositories that work get the waiting files from here.
+     * Leftover WAL, which the agent archives and reports on, neither clears nor replaces the error of the server.
      */
     private static final String ARCHIVE = """
             directory=${0%/*}
             push() {
-              if [ ! -e "$directory/archive-$1" ]; then
+              if [ -n "${HOLDFAST_LEFTOVER_WAL:-}" ]; then
+                sh "$directory/archive-$1" "$2" "$3"
+                return
+              elif [ ! -e "$directory/archive-$1" ]; then
                 output="The repository has not been accepted yet; see the problems in the backup status"
               elif output=$(sh "$directory/archive-$1" "$2" "$3" 2>&1); then
                 rm -f "$directory/archive-$1.error"

@@ -72,7 +72,13 @@ public final class PostgresCommandHandler implements CommandHandler {
             engine.cancelPromotion();
         }
         return switch (command.action()) {
-            case CommandAction.Create(var parameters) -> primaryResult(engine.create(parameters));
+            case CommandAction.Create(var parameters) -> {
+                if (record.assignment().isPresent() && !engine.hasData()) {
+                    throw new PostgresException("No database is created, because this node had a database. Mount its"
+                            + " volume, or move the agent's state directory aside to start over");
+                }
+                yield primaryResult(engine.create(parameters));
+            }
             case CommandAction.Restore(var job, var parameters) ->
                 primaryResult(engine.installRestore(job, parameters));
             case CommandAction.Detach(var quorum) -> standbyResult(engine.detachStandby(quorum));

@@ -21,6 +21,7 @@ import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
 import dev.holdfast.agent.supervision.ShutdownHandler;
 import dev.holdfast.agent.supervision.ShutdownSwitchover;
+import dev.holdfast.agent.supervision.SlotMonitor;
 import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
@@ -227,6 +228,14 @@ class AgentConfiguration {
             AgentSettings settings,
             LongSupplier nanoClock) {
         return new PostgresSupervisor(engine, executor, pauseDetector, contact, settings.timings(), nanoClock);
+    }
+
+    /** Runs on a dedicated thread, because it may wait for the upstream. */
+    @Bean(initMethod = "start")
+    ControlLoop slotLoop(
+            PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
+        return new ControlLoop(
+                "slots", DRIFT_CHECK_INTERVAL, new SlotMonitor(engine, executor, supervisor)::check, problems);
     }
 
     @Bean(initMethod = "start")

@@ -48,8 +48,8 @@ import org.springframework.validation.annotation.Validated;
  *     standbys. Does not apply if commits wait for no standby
  * @param writeTimeout how long storage may complete no write before the node is reported as unable to commit
  * @param replacedDataRetention how long data is retained after a rewind or clone has replaced it; always at least until
- *     the node streams again
- * @param replacedDataCopies maximum number of retained data directories
+ *     the node streams again and the data's WAL is archived
+ * @param replacedDataCopies maximum number of retained data directories, and separately of directories with saved WAL
  */
 @ConfigurationProperties("holdfast.agent")
 @Validated

@@ -24,8 +24,13 @@ public final class FileTree {
         }
     }
 
+    /**
+     * Returns whether the directory provably has no content.
+     *
+     * @throws IOException if it cannot be read, or is a link whose target is missing
+     */
     public static boolean isAbsentOrEmpty(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
+        if (Files.notExists(directory, LinkOption.NOFOLLOW_LINKS)) {
             return true;
         }
         try (Stream<Path> content = Files.list(directory)) {

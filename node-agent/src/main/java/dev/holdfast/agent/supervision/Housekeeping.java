@@ -3,13 +3,11 @@ package dev.holdfast.agent.supervision;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs slow maintenance tasks, so that they do not delay the supervisor. */
 public final class Housekeeping {
 
-    private static final Logger log = LoggerFactory.getLogger(Housekeeping.class);
+    private static final String ARCHIVING = "archive leftover WAL";
 
     private final PostgresEngine engine;
     private final Duration retention;
@@ -35,8 +33,12 @@ public final class Housekeeping {
     public void archiveLeftoverWal() {
         try {
             engine.archiveLeftoverWal();
+            engine.problems().clear(ARCHIVING);
         } catch (PostgresException e) {
-            log.info("{}", e.getMessage());
+            // A server that is starting or stopping rejects the queries of a pass.
+            if (engine.isReady()) {
+                engine.problems().recordFailure(ARCHIVING, String.valueOf(e.getMessage()));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

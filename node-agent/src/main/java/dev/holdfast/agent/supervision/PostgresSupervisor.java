@@ -42,6 +42,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     private final SupervisorTimings timings;
     private final LongSupplier nanoClock;
     private final ServerMonitor monitor;
+    private final DataPresence dataPresence;
     private final Object statusChange = new Object();
     private volatile NodeStatus status;
     private volatile Optional<Lsn> lastKnownLsn = Optional.empty();
@@ -63,6 +64,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         this.timings = timings;
         this.nanoClock = nanoClock;
         this.monitor = engine.newMonitor();
+        this.dataPresence = new DataPresence(engine);
         this.status = NodeStatus.unknown(nanoClock.getAsLong());
     }
 
@@ -158,6 +160,7 @@ public final class PostgresSupervisor implements AutoCloseable {
             throws PostgresException {
         PostgresState state;
         Optional<String> detail = Optional.empty();
+        boolean absent = dataPresence.check(record.assignment().isPresent(), idle);
         if (running) {
             // A server that is up but does not respond to the agent may still be serving clients.
             boolean up = observed.isPresent() || engine.isReady();
@@ -167,7 +170,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         } else if (record.fenced().isPresent() && !engine.hasProcesses()) {
             state = PostgresState.FENCED;
             detail = record.fenced().map(AgentRecord.Fenced::reason);
-        } else if (!engine.hasData()) {
+        } else if (absent) {
             state = PostgresState.ABSENT;
         } else {
             // A server that has a role and no running task should be running.

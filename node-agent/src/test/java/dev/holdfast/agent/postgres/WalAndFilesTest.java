@@ -266,6 +266,29 @@ class WalAndFilesTest {
     }
 
     @Test
+    void savedWalDoesNotDisplaceReplacedDatabase() throws Exception {
+        Path database = Files.createDirectory(directory.resolve("data.replaced-20260101T120000.000Z"));
+        Files.writeString(database.resolve("PG_VERSION"), "18");
+        Path olderWal = Files.createDirectory(directory.resolve("data.replaced-20260101T120001.000Z"));
+        Files.createDirectory(directory.resolve("data.replaced-20260101T120002.000Z"));
+
+        assertThat(new DataDirectorySwap(directory.resolve("data"))
+                        .expiredDirectories(Duration.ofDays(1), 1, Instant.parse("2026-01-01T13:00:00Z")))
+                .containsExactly(olderWal);
+    }
+
+    @Test
+    void swapDoesNotTakeLinkToUnmountedVolumeForAbsentData() throws Exception {
+        Path data = Files.createSymbolicLink(directory.resolve("data"), directory.resolve("unmounted/data"));
+        DataDirectorySwap swap = new DataDirectorySwap(data);
+        Files.createDirectory(swap.stagingDirectory());
+
+        assertThat(swap.doubtAboutAbsence()).isPresent();
+        assertThatThrownBy(() -> swap.swapIn(Instant.EPOCH)).isInstanceOf(PostgresException.class);
+        assertThat(data).isSymbolicLink();
+    }
+
+    @Test
     void rejectsCopyWithoutEnoughSpace() throws Exception {
         DataDirectorySwap swap = new DataDirectorySwap(directory.resolve("data"));
         Path retained = Files.createDirectory(directory.resolve("data.replaced-20260101T120000.000Z"));

@@ -14,6 +14,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.SlotName;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -140,37 +141,52 @@ public final class DataDirectoryCopier {
             if (target.isEmpty()) {
                 return;
             }
-            Path link = settings.data().resolve("pg_wal");
-            Path saved = settings.data().resolve("pg_wal.saved");
-            if (Files.isSymbolicLink(link) && !marker.isSet()) {
+            saveLinkedWal(target.get(), marker);
+            Path stagingWal = swap.stagingDirectory().resolve("pg_wal");
+            Path copied = swap.stagingDirectory().resolve("pg_wal.copied");
+            // After an interruption, the target may already hold the only complete copy of the new WAL.
+            if (Files.isDirectory(stagingWal, LinkOption.NOFOLLOW_LINKS)) {
+                try (Stream<Path> entries = Files.list(target.get())) {
+                    for (Path entry :
+                            entries.filter(path -> !path.endsWith("lost+found")).toList()) {
+                        FileTree.delete(entry);
+                    }
+                }
+                copyDurably(stagingWal, target.get());
+                DurableFile.rename(stagingWal, copied);
+            }
+            if (!Files.isSymbolicLink(stagingWal)) {
+                binaries.runSystemCommand(
+                        List.of("ln", "-s", target.get().toString(), stagingWal.toString()), timeouts.call());
+            }
+            FileTree.delete(copied);
+            binaries.runSystemCommand(List.of("sync", swap.stagingDirectory().toString()), timeouts.copy());
+        } catch (IOException e) {
+            throw new PostgresException("Cannot move the WAL to the target of the pg_wal link: " + e, e);
+        }
+    }
+
+    /** Replaces the old data's link with a copy of its WAL, unless a rewind has already saved what it needs. */
+    private void saveLinkedWal(Path target, UnusableDataMarker marker)
+            throws IOException, PostgresException, InterruptedException {
+        Path link = settings.data().resolve("pg_wal");
+        Path saved = settings.data().resolve("pg_wal.saved");
+        if (Files.isSymbolicLink(link)) {
+            if (!marker.isSet()) {
                 FileTree.delete(saved);
                 try {
-                    copyDurably(target.get(), saved);
+                    copyDurably(target, saved);
                 } catch (PostgresException e) {
                     FileTree.delete(saved); // It may have filled the disk.
                     throw e;
                 }
                 marker.set(Optional.empty());
-                Files.delete(link);
-                DurableFile.rename(saved, link);
-            } else if (Files.isSymbolicLink(link)) {
-                // The old data is unusable, and must not point at the new WAL.
-                Files.delete(link);
             }
-            try (Stream<Path> entries = Files.list(target.get())) {
-                for (Path entry :
-                        entries.filter(path -> !path.endsWith("lost+found")).toList()) {
-                    FileTree.delete(entry);
-                }
-            }
-            Path stagingWal = swap.stagingDirectory().resolve("pg_wal");
-            copyDurably(stagingWal, target.get());
-            FileTree.delete(stagingWal);
-            binaries.runSystemCommand(
-                    List.of("ln", "-s", target.get().toString(), stagingWal.toString()), timeouts.call());
-            binaries.runSystemCommand(List.of("sync", swap.stagingDirectory().toString()), timeouts.copy());
-        } catch (IOException e) {
-            throw new PostgresException("Cannot move the WAL to the target of the pg_wal link: " + e, e);
+            // The old data must not point at the new WAL.
+            Files.delete(link);
+        }
+        if (Files.exists(saved) && Files.notExists(link)) {
+            DurableFile.rename(saved, link);
         }
     }
 

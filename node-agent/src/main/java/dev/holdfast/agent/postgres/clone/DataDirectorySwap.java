@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -127,14 +128,19 @@ public final class DataDirectorySwap {
         }
     }
 
+    /** Returns the directory to which unarchived WAL is copied while the server runs. */
+    Path walStagingDirectory() {
+        return siblingPath(".wal");
+    }
+
     /** Retains a staging directory that holds only saved WAL, with the same naming and retention as old data. */
-    Path retainStaging(Instant now) throws PostgresException {
+    Path retain(Path staging, Instant now) throws PostgresException {
         Path name = siblingPath(RETAINED_INFIX + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
         try {
-            DurableFile.rename(stagingDirectory(), name);
+            DurableFile.rename(staging, name);
             return name;
         } catch (IOException e) {
-            throw new PostgresException("Cannot rename " + stagingDirectory() + " to " + name + ": " + e, e);
+            throw new PostgresException("Cannot rename " + staging + " to " + name + ": " + e, e);
         }
     }
 
@@ -162,6 +168,31 @@ public final class DataDirectorySwap {
         }
     }
 
+    /**
+     * For a node on which no database was found, returns why one may exist nevertheless, as a phrase that follows the node's
+     * name. Empty only if the data directory is provably absent or empty, and no replaced database is retained.
+     */
+    public Optional<String> doubtAboutAbsence() {
+        try {
+            if (!FileTree.isAbsentOrEmpty(data)) {
+                return Optional.of("has a data directory that is not empty, but has no readable PG_VERSION: " + data);
+            }
+            return retainedDirectories().reversed().stream()
+                    .filter(DataDirectorySwap::mayHoldDatabase)
+                    .findFirst()
+                    .map(retained -> "has no data directory, but a replaced database in " + retained
+                            + ". Move it back, or elsewhere if it is not needed");
+        } catch (IOException | PostgresException e) {
+            return Optional.of(
+                    "has a data directory that cannot be read, or whose volume is not mounted: " + e.getMessage());
+        }
+    }
+
+    /** The other retained directories hold only WAL. */
+    private static boolean mayHoldDatabase(Path retained) {
+        return !Files.notExists(retained.resolve("PG_VERSION"));
+    }
+
     /** Returns the retained data directories, oldest first. */
     public List<Path> retainedDirectories() throws PostgresException {
         try (Stream<Path> siblings = Files.list(parentDirectory())) {
@@ -177,10 +208,19 @@ public final class DataDirectorySwap {
         return retainedDirectories().reversed().stream().findFirst();
     }
 
-    /** Returns the directories that exceed the retention time or the number of copies, oldest first. */
+    /**
+     * Returns the directories that exceed the retention time or the number of copies, oldest first. Databases and saved WAL
+     * are counted separately, so that WAL never displaces a database.
+     */
     public List<Path> expiredDirectories(Duration retention, int copies, Instant now) throws PostgresException {
         List<Path> retained = retainedDirectories();
-        List<Path> excess = retained.subList(0, Math.max(0, retained.size() - copies));
+        List<Path> excess =
+                retained.stream()
+                        .collect(Collectors.partitioningBy(DataDirectorySwap::mayHoldDatabase))
+                        .values()
+                        .stream()
+                        .flatMap(ofKind -> ofKind.reversed().stream().skip(copies))
+                        .toList();
         return retained.stream()
                 .filter(path -> excess.contains(path)
                         || retainedSince(path).orElse(now).plus(retention).isBefore(now))

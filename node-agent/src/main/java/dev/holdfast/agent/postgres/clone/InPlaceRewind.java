@@ -92,13 +92,14 @@ public final class InPlaceRewind {
                 "cp", "--parents", "--target-directory", swap.stagingDirectory().toString()));
         files.stream()
                 .distinct()
-                .filter(name -> Files.exists(data.resolve(name)))
+                // A file that cannot be examined fails the copy, and so prevents the rewind.
+                .filter(name -> !Files.notExists(data.resolve(name)))
                 .forEach(command::add);
         binaries.runIn(data, command, local.timeouts().copy());
         binaries.runSystemCommand(
                 List.of("sync", "--file-system", swap.stagingDirectory().toString()),
                 local.timeouts().copy());
-        return swap.retainStaging(now);
+        return swap.retain(swap.stagingDirectory(), now);
     }
 
     /**

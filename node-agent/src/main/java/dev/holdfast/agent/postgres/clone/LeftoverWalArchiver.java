@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres.clone;
 
+import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -13,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -30,11 +32,20 @@ import org.slf4j.LoggerFactory;
  * standby archives nothing, discards what it had left as a primary, and treats all received WAL as archived. A former
  * primary therefore archives its leftover WAL here, including WAL in replaced data directories. A promoted node
  * archives received WAL that the archive lacks, because the former primary's disk may be lost. Not thread-safe, except
- * for {@link #lastError} and {@link #hasAttempted}.
+ * for {@link #lastError} and {@link #isComplete}.
  */
 public final class LeftoverWalArchiver {
 
     private static final Logger log = LoggerFactory.getLogger(LeftoverWalArchiver.class);
+
+    /** Set in the environment of the archive command, so that it can tell these calls from the server's. */
+    public static final String ENVIRONMENT_VARIABLE = "HOLDFAST_LEFTOVER_WAL";
+
+    /** More files may take longer to archive than a standby takes to reach its next restartpoint. */
+    private static final int MAX_FILES_IN_PLACE = 8;
+
+    /** Keeps a command line well below the limit of the operating system. */
+    private static final int FILES_PER_COMMAND = 1000;
 
     private static final String READY_SUFFIX = ".ready";
 
@@ -67,7 +78,7 @@ public final class LeftoverWalArchiver {
     private final PostgresBinaries binaries;
     private final DataDirectorySwap swap;
     private final InstantSource clock;
-    private final Set<Path> attempted = ConcurrentHashMap.newKeySet();
+    private final Set<Path> complete = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> error = Optional.empty();
     private Optional<String> lastFailedFile = Optional.empty();
     private long checkedTimeline;
@@ -85,9 +96,9 @@ public final class LeftoverWalArchiver {
         return error;
     }
 
-    /** Returns whether a pass has finished with this replaced data directory, successfully or not. */
-    public boolean hasAttempted(Path retained) {
-        return attempted.contains(retained);
+    /** Returns whether the last pass has read this replaced data directory, and left no WAL that the archive needs. */
+    public boolean isComplete(Path retained) {
+        return complete.contains(retained);
     }
 
     /** Runs one pass. Failures are retried in the next pass. */
@@ -100,21 +111,20 @@ public final class LeftoverWalArchiver {
             return;
         }
         Pass pass = new Pass(timeline.get());
+        boolean isStandby = local.dataDirectory().hasStandbySignal();
+        if (isStandby) {
+            pass.saveEndangeredFiles();
+        }
         List<Path> retainedDirectories = swap.retainedDirectories();
-        attempted.retainAll(retainedDirectories);
+        complete.retainAll(retainedDirectories);
         for (Path retained : retainedDirectories) {
-            try {
-                if (!isOtherDatabase(retained)) {
-                    pass.archiveReadyFiles(retained);
-                }
-            } finally {
-                // A failure counts, or an unreadable directory would never be deleted. A server stop does not.
-                if (local.isRunning()) {
-                    attempted.add(retained);
-                }
+            if (pass.archiveReplaced(retained)) {
+                complete.add(retained);
+            } else {
+                complete.remove(retained);
             }
         }
-        if (local.dataDirectory().hasStandbySignal()) {
+        if (isStandby) {
             pass.archiveReadyFiles(local.dataDirectory().path());
         } else if (timeline.get() != checkedTimeline) {
             pass.archiveReceived();
@@ -122,9 +132,42 @@ public final class LeftoverWalArchiver {
         pass.reportResult();
     }
 
+    /** Copies WAL files to a retained directory, from which they are archived instead. */
+    private void saveFiles(List<String> files) throws PostgresException, InterruptedException {
+        Path data = local.dataDirectory().path();
+        Path staging = swap.walStagingDirectory();
+        List<String> names = files.stream()
+                .flatMap(file -> Stream.of("pg_wal/" + file, "pg_wal/archive_status/" + file + READY_SUFFIX))
+                .toList();
+        try {
+            FileTree.delete(staging);
+            swap.requireSpace(files.size() * local.observe().segmentSize());
+            binaries.createDirectory(staging);
+            for (int start = 0; start < names.size(); start += FILES_PER_COMMAND) {
+                List<String> command =
+                        new ArrayList<>(List.of("cp", "--reflink=auto", "--parents", "-t", staging.toString()));
+                command.addAll(names.subList(start, Math.min(names.size(), start + FILES_PER_COMMAND)));
+                binaries.runIn(data, command, local.timeouts().copy());
+            }
+            binaries.runSystemCommand(
+                    List.of("sync", "--file-system", staging.toString()),
+                    local.timeouts().copy());
+        } catch (IOException e) {
+            throw new PostgresException("Cannot delete " + staging + ": " + e, e);
+        }
+        // A segment that the server has recycled in the meantime may have been overwritten while it was copied.
+        if (!files.stream().allMatch(file -> Files.exists(walDirectory(data).resolve(file)))) {
+            throw new PostgresException("The server removed unarchived WAL while it was being saved");
+        }
+        log.info("Saved {} unarchived WAL files in {}", files.size(), swap.retain(staging, clock.instant()));
+        for (String file : files) {
+            markArchived(data, file);
+        }
+    }
+
     /** A restore can replace one database with another. A directory with only saved WAL has no control file. */
     private boolean isOtherDatabase(Path retained) throws PostgresException {
-        return Files.exists(retained.resolve("global/pg_control"))
+        return !Files.notExists(retained.resolve("global/pg_control"))
                 && !ControlFile.read(retained)
                         .systemIdentifier()
                         .equals(local.dataDirectory().readControlFile().systemIdentifier());
@@ -134,7 +177,10 @@ public final class LeftoverWalArchiver {
     private final class Pass {
 
         private final long timeline;
+
+        /** Empty if archiving is off, or if {@code archive_mode = always} makes every server archive by itself. */
         private final Optional<String> command;
+
         private int archived;
         private int failures;
         private Optional<String> firstFailed = Optional.empty();
@@ -143,19 +189,73 @@ public final class LeftoverWalArchiver {
         Pass(long timeline) throws PostgresException {
             this.timeline = timeline;
             this.command = local.queryValue(
-                            "SELECT current_setting('archive_command') WHERE current_setting('archive_mode') = 'on'")
-                    .filter(text -> !text.isBlank());
+                    "SELECT current_setting('archive_command') WHERE current_setting('archive_mode') = 'on'");
         }
 
-        /** Archives a former primary's files. Skips the current timeline, whose files may have other versions. */
-        void archiveReadyFiles(Path data) throws PostgresException, InterruptedException {
-            for (String file : filesWithStatus(data, READY_SUFFIX)) {
+        /** A standby removes old segments at a restartpoint even if they are not archived, so they may need a copy. */
+        void saveEndangeredFiles() throws InterruptedException {
+            Path data = local.dataDirectory().path();
+            try {
+                List<String> files = pendingFiles(data);
+                if (files.size() > MAX_FILES_IN_PLACE || (!files.isEmpty() && lastFailedFile.isPresent())) {
+                    saveFiles(files);
+                }
+            } catch (PostgresException e) {
+                recordFailure(
+                        data.toString(),
+                        "Cannot save the unarchived WAL in " + data + ", which the standby will remove: "
+                                + e.getMessage());
+            }
+        }
+
+        /** Returns whether the archive needs no more WAL from this replaced data directory. */
+        boolean archiveReplaced(Path retained) throws InterruptedException {
+            try {
+                if (command.isEmpty() || isOtherDatabase(retained)) {
+                    return true;
+                }
+                // Unlike a missing pg_wal, an empty one is a volume that is not mounted.
+                if (Files.isSymbolicLink(walDirectory(retained))
+                        && !Files.isDirectory(archiveStatusDirectory(retained))) {
+                    throw new PostgresException("the target of the link pg_wal has no archive_status");
+                }
+                return archiveReadyFiles(retained);
+            } catch (PostgresException e) {
+                recordFailure(retained.toString(), "Cannot read the WAL in " + retained + ": " + e.getMessage());
+                return false;
+            }
+        }
+
+        /** Archives a former primary's files, and returns whether none remains. */
+        boolean archiveReadyFiles(Path data) throws PostgresException, InterruptedException {
+            boolean all = true;
+            for (String file : pendingFiles(data)) {
                 if (!local.isRunning()) {
-                    return; // The data directory may be about to be copied.
+                    return false; // The data directory may be about to be copied.
                 }
-                if (WalDirectory.timelineOf(file) < timeline && archive(data, file)) {
+                if (archive(data, file)) {
                     markArchived(data, file);
+                } else {
+                    all = false;
                 }
+            }
+            return all;
+        }
+
+        /** Omits the current timeline, whose files may have other versions. */
+        private List<String> pendingFiles(Path data) throws PostgresException {
+            return command.isEmpty()
+                    ? List.of()
+                    : filesWithStatus(data, READY_SUFFIX).stream()
+                            .filter(file -> WalDirectory.timelineOf(file) < timeline)
+                            .filter(file -> !Files.notExists(walDirectory(data).resolve(file)))
+                            .toList();
+        }
+
+        private void recordFailure(String subject, String description) {
+            if (firstFailed.isEmpty()) {
+                firstFailed = Optional.of(subject);
+                reason = description;
             }
         }
 
@@ -224,6 +324,10 @@ public final class LeftoverWalArchiver {
                     ? "pg_wal/" + file
                     : walDirectory(data).resolve(file).toString();
             try {
+                if (command.get().isBlank()) {
+                    throw new PostgresException(
+                            "archive_command is empty. With archive_library, set archive_mode to always");
+                }
                 run(expandPlaceholders(command.get(), path, file));
                 archived++;
                 return true;
@@ -238,11 +342,10 @@ public final class LeftoverWalArchiver {
                 }
                 // While one of two repositories works, it gets the remaining files too.
                 failures += copies == 0 ? 1 : 0;
-                if (firstFailed.isEmpty()) {
-                    firstFailed = Optional.of(file);
-                    reason = "Cannot archive the WAL of a former primary, starting at " + file + " in " + data + ": "
-                            + e.getMessage();
-                }
+                recordFailure(
+                        file,
+                        "Cannot archive the WAL of a former primary, starting at " + file + " in " + data + ": "
+                                + e.getMessage());
                 return false;
             }
         }
@@ -291,7 +394,10 @@ public final class LeftoverWalArchiver {
 
     /** Runs the command as PostgreSQL does: in the data directory, and as the same user. */
     private void run(String command) throws PostgresException, InterruptedException {
-        binaries.runIn(local.dataDirectory().path(), List.of("sh", "-c", command), COMMAND_TIMEOUT);
+        binaries.runIn(
+                local.dataDirectory().path(),
+                List.of("env", ENVIRONMENT_VARIABLE + "=1", "sh", "-c", command),
+                COMMAND_TIMEOUT);
     }
 
     /** Expands the placeholders of an archive or restore command; {@code path} replaces {@code %p}. */

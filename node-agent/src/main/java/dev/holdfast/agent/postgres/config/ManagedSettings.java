@@ -8,6 +8,7 @@ import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.SyncQuorum;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +53,9 @@ public record ManagedSettings(
     private static final String PLACEHOLDER_STANDBY = "\"holdfast nobody\"";
 
     private static final Pattern QUOTED_NODE = Pattern.compile("\"([a-z0-9-]+)\"");
+
+    /** The parameter that lists the standbys for which consumers of failover slots wait. */
+    public static final String STANDBY_SLOTS = "synchronized_standby_slots";
 
     public static final String FILE = "holdfast.conf";
 
@@ -155,10 +159,10 @@ public record ManagedSettings(
         // After a crash, the agent decides whether and in which role the server starts. An automatic restart would
         // accept clients immediately.
         settings.put("restart_after_crash", "off");
-        if (Set.of("on", "true", "yes", "1").contains(settings.getOrDefault("sync_replication_slots", "off"))) {
+        if (synchronizesSlots(settings)) {
             settings.putIfAbsent("hot_standby_feedback", "on");
             // A subscriber that got ahead of the promoted standby would skip changes of the new timeline.
-            settings.putIfAbsent("synchronized_standby_slots", synchronousSlots());
+            settings.putIfAbsent(STANDBY_SLOTS, synchronousSlots());
         }
         return settings.entrySet().stream()
                 .map(setting -> setting.getKey() + " = " + quote(setting.getValue()))
@@ -166,6 +170,13 @@ public record ManagedSettings(
                         "\n",
                         "# Managed by the Holdfast node-agent, which overwrites this file. Put your own settings elsewhere.\n",
                         "\n"));
+    }
+
+    /** Returns whether these parameters make standbys synchronize failover slots. */
+    public static boolean synchronizesSlots(Map<String, String> parameters) {
+        return Set.of("on", "true", "yes", "1")
+                .contains(
+                        parameters.getOrDefault("sync_replication_slots", "off").toLowerCase(Locale.ROOT));
     }
 
     /** Returns the physical slots of the standbys in {@code synchronous_standby_names}. */

@@ -131,7 +131,10 @@ public final class PostgresEngine {
     /** Initializes a new database cluster, and runs it as a primary without synchronous standbys. */
     public ActionResult create(Map<String, String> parameters) throws PostgresException, InterruptedException {
         if (!hasData()) {
-            local.requireNoData();
+            Optional<String> doubt = swap.doubtAboutAbsence();
+            if (doubt.isPresent()) {
+                throw new PostgresException("No database is created, because this node " + doubt.get());
+            }
             binaries.majorVersion();
             swap.discardStaging();
             runInitdb(swap.stagingDirectory());
@@ -517,6 +520,11 @@ public final class PostgresEngine {
         return local.dataDirectory().exists();
     }
 
+    /** If {@link #hasData} is false, returns why the node may have a database nevertheless. */
+    public Optional<String> doubtAboutAbsence() {
+        return swap.doubtAboutAbsence();
+    }
+
     /** Returns whether the data directory contains {@code standby.signal}. */
     public boolean isMarkedAsStandby() {
         return local.dataDirectory().hasStandbySignal();
@@ -585,13 +593,13 @@ public final class PostgresEngine {
     /**
      * Deletes replaced data directories that exceed the retention time or the number of copies, oldest first. Deletes
      * nothing until the current data has proven usable, and no directory until {@link #archiveLeftoverWal} has
-     * attempted its WAL. Blocks until the files are deleted.
+     * archived its WAL. Blocks until the files are deleted.
      */
     public void deleteReplaced(Duration retention, int copies) throws PostgresException {
         swap.finishDeleting();
         // List them first, so that a directory that is replaced after this point is never included.
         List<Path> expired = swap.expiredDirectories(retention, copies, clock.instant()).stream()
-                .filter(walArchiver::hasAttempted)
+                .filter(walArchiver::isComplete)
                 .toList();
         if (expired.isEmpty() || !local.isRunning()) {
             return;

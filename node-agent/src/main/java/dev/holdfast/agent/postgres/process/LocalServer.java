@@ -6,6 +6,7 @@ import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.ReplicationTls;
+import dev.holdfast.agent.postgres.config.AsyncStandbySlots;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.DeclaredParameters;
 import dev.holdfast.agent.postgres.config.DriftLog;
@@ -26,11 +27,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The node's own PostgreSQL server: its process, its settings and its state. */
 public final class LocalServer {
 
+    private static final Logger log = LoggerFactory.getLogger(LocalServer.class);
+
     private static final int LOG_LINES = 5;
+
+    private static final Duration SENDER_QUERY_TIMEOUT = Duration.ofSeconds(1);
 
     /** A healthy archive stores one file in less time. The server keeps serving during the wait. */
     private static final Duration ARCHIVER_TIMEOUT = Duration.ofSeconds(3);
@@ -50,6 +57,7 @@ public final class LocalServer {
     private final PostmasterProbe postmasterProbe;
     private final DeclaredParameters parameters;
     private final UnusableDataMarker unusableData;
+    private final AsyncStandbySlots asyncStandbySlots;
     private volatile String endKnownForStart = "";
     private volatile Optional<WrittenSettings> lastWritten = Optional.empty();
     private volatile Optional<String> slotWalLimit = Optional.empty();
@@ -72,6 +80,7 @@ public final class LocalServer {
         this.parameters = new DeclaredParameters(settings);
         Endpoint address = new Endpoint("127.0.0.1", settings.network().port());
         this.unusableData = new UnusableDataMarker(settings);
+        this.asyncStandbySlots = new AsyncStandbySlots(settings.data(), poller::now);
         // The certificate need not be valid for the loopback address.
         this.client = new PostgresClient(
                         address, credentials.username(), credentials.password(), ReplicationTls.DEFAULT)
@@ -105,6 +114,10 @@ public final class LocalServer {
 
     public UnusableDataMarker unusableDataMarker() {
         return unusableData;
+    }
+
+    public AsyncStandbySlots asyncStandbySlots() {
+        return asyncStandbySlots;
     }
 
     public WalDirectory walDirectory() {
@@ -185,7 +198,7 @@ public final class LocalServer {
         }
         Optional<SQLException> refusal = newSessionError().filter(PostgresClient::isCausedBySettings);
         if (refusal.isPresent()) {
-            postmaster.stop(Postmaster.ShutdownMode.FAST);
+            stop(Postmaster.ShutdownMode.FAST);
             throw new PostgresException(describeRefusal(refusal.get()), refusal.get());
         }
     }
@@ -247,7 +260,17 @@ public final class LocalServer {
 
     /** Stops the server without waiting for the archiver. */
     public void stop(Postmaster.ShutdownMode shutdownMode) throws PostgresException, InterruptedException {
-        postmaster.stop(shutdownMode);
+        boolean canQuery = shutdownMode != Postmaster.ShutdownMode.IMMEDIATE && isRunning() && !isStopping();
+        postmaster.stop(shutdownMode, canQuery ? physicalSenders() : Optional.empty());
+    }
+
+    private Optional<Postmaster.PhysicalSenders> physicalSenders() {
+        try {
+            return Optional.of(client.physicalSenders(SENDER_QUERY_TIMEOUT));
+        } catch (PostgresException e) {
+            log.info("Cannot list the WAL senders; continuing the shutdown: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Tells the archiver to start no new file, and waits briefly for it to finish the current one. */
@@ -263,7 +286,7 @@ public final class LocalServer {
     /** Completes a shutdown that a canceled command or an external tool has started. */
     public void finishStopping() throws PostgresException, InterruptedException {
         if (postmaster.isStopping()) {
-            postmaster.stop(Postmaster.ShutdownMode.FAST);
+            stop(Postmaster.ShutdownMode.FAST);
         }
     }
 
@@ -439,8 +462,11 @@ public final class LocalServer {
      * @param synchronous the value of {@code synchronous_standby_names}; empty keeps the user's value
      */
     public ManagedSettings primarySettings(Optional<String> synchronous) throws PostgresException {
-        return new ManagedSettings(
-                settings.network().listenAddresses(), effectiveParameters(), Optional.empty(), synchronous);
+        Map<String, String> effective = effectiveParameters();
+        if (synchronous.equals(Optional.of("")) && ManagedSettings.synchronizesSlots(effective)) {
+            effective.putIfAbsent(ManagedSettings.STANDBY_SLOTS, asyncStandbySlots.setting());
+        }
+        return new ManagedSettings(settings.network().listenAddresses(), effective, Optional.empty(), synchronous);
     }
 
     private Map<String, String> effectiveParameters() throws PostgresException {

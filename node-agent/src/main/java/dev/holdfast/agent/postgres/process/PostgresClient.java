@@ -21,11 +21,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import org.apache.commons.dbcp2.PoolableConnection;
 import org.apache.commons.dbcp2.PoolableConnectionFactory;
 import org.apache.commons.dbcp2.PoolingDataSource;
@@ -249,6 +251,27 @@ public final class PostgresClient implements AutoCloseable {
                 return readObservation(row, standbys, slots);
             }
         }
+    }
+
+    /** Only a logical WAL sender is connected to a database. */
+    Postmaster.PhysicalSenders physicalSenders(Duration timeout) throws PostgresException {
+        return withConnection(timeout, connection -> {
+            Set<Long> all = new HashSet<>();
+            Set<Long> standbys = new HashSet<>();
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("""
+                            SELECT a.pid, s.slot_name FROM pg_stat_activity AS a
+                            LEFT JOIN pg_replication_slots AS s ON s.active_pid = a.pid
+                            WHERE a.backend_type = 'walsender' AND a.datid IS NULL""")) {
+                while (row.next()) {
+                    all.add(row.getLong("pid"));
+                    if (readText(row, "slot_name").startsWith(SlotName.PREFIX)) {
+                        standbys.add(row.getLong("pid"));
+                    }
+                }
+            }
+            return new Postmaster.PhysicalSenders(all, standbys);
+        });
     }
 
     /** Returns the effective values of {@link ServerParameters#HOT_STANDBY_LIMITS}, by name. */

@@ -60,18 +60,17 @@ final class PostgresProcesses {
 
     /** Returns the archiver, identified by its process title, or empty if there is none. */
     static Optional<ProcessHandle> findArchiver(Path data) {
-        return findByTitle(ARCHIVER_TITLE, data);
+        return findByTitle(ARCHIVER_TITLE, data).findFirst();
     }
 
-    /** Returns whether a WAL sender is still running. */
-    static boolean hasWalSender(Path data) {
-        return findByTitle(WAL_SENDER_TITLE, data).isPresent();
+    /** Returns the WAL senders, physical and logical. */
+    static List<ProcessHandle> walSenders(Path data) {
+        return findByTitle(WAL_SENDER_TITLE, data).toList();
     }
 
-    private static Optional<ProcessHandle> findByTitle(Pattern title, Path data) {
+    private static Stream<ProcessHandle> findByTitle(Pattern title, Path data) {
         return list(data).stream()
-                .filter(process -> title.matcher(commandLine(process.pid())).find())
-                .findFirst();
+                .filter(process -> title.matcher(commandLine(process.pid())).find());
     }
 
     /** Unlike {@link ProcessHandle#isAlive}, returns false for a zombie. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -47,6 +48,19 @@ public final class Postmaster {
      * much sooner. If the candidate does not, it fetches the WAL from the other standbys.
      */
     private static final Duration FINAL_WAL_TIMEOUT = Duration.ofSeconds(1);
+
+    /**
+     * The time that logical consumers get to confirm the end of WAL. The shutdown checkpoint waits for that, but a consumer
+     * that confirms only the changes that it has processed never does it.
+     */
+    private static final Duration LOGICAL_SENDER_TIMEOUT = Duration.ofSeconds(1);
+
+    /**
+     * The process IDs of the physical WAL senders just before a shutdown. Any other sender is logical or has just connected.
+     *
+     * @param standbys those that serve a node of the cluster
+     */
+    record PhysicalSenders(Set<Long> all, Set<Long> standbys) {}
 
     /** The ways to stop a server. */
     public enum ShutdownMode {
@@ -141,11 +155,15 @@ public final class Postmaster {
         });
     }
 
-    /** Stops the server, and returns when none of its processes remains. */
-    void stop(ShutdownMode mode) throws PostgresException, InterruptedException {
+    /**
+     * Stops the server, and returns when none of its processes remains.
+     *
+     * @param senders empty if they are unknown, in which case every sender is treated as that of a standby
+     */
+    void stop(ShutdownMode mode, Optional<PhysicalSenders> senders) throws PostgresException, InterruptedException {
         Optional<ProcessHandle> process = process();
         if (process.isPresent()) {
-            if (mode != ShutdownMode.IMMEDIATE && tryFastShutdown(process.get(), mode)) {
+            if (mode != ShutdownMode.IMMEDIATE && tryFastShutdown(process.get(), mode, senders)) {
                 return;
             }
             signal("QUIT", process.get().pid());
@@ -170,7 +188,7 @@ public final class Postmaster {
      * This method does not wait for that, because the shutdown is clean even if the server is then terminated. Only
      * {@link ShutdownMode#FAST_AWAIT_STANDBYS} waits for standbys until the stop timeout.
      */
-    private boolean tryFastShutdown(ProcessHandle postmaster, ShutdownMode mode)
+    private boolean tryFastShutdown(ProcessHandle postmaster, ShutdownMode mode, Optional<PhysicalSenders> senders)
             throws PostgresException, InterruptedException {
         // The control file of a server that has only just started still shows the previous shutdown.
         boolean controlFileIsCurrent = isStopping() || !isShutDown();
@@ -182,9 +200,12 @@ public final class Postmaster {
             if (checkpointWrittenAt.isEmpty() && controlFileIsCurrent && isShutDown()) {
                 checkpointWrittenAt = OptionalLong.of(now);
             }
+            if (checkpointWrittenAt.isEmpty() && now - startedAt >= LOGICAL_SENDER_TIMEOUT.toNanos()) {
+                senders.ifPresent(this::terminateLogicalSenders);
+            }
             boolean onlyWaiting = checkpointWrittenAt.isPresent()
                     && now - checkpointWrittenAt.getAsLong() >= FINAL_WAL_TIMEOUT.toNanos()
-                    && !(mode == ShutdownMode.FAST_AWAIT_STANDBYS && PostgresProcesses.hasWalSender(settings.data()));
+                    && !(mode == ShutdownMode.FAST_AWAIT_STANDBYS && hasStandbySender(senders));
             if (onlyWaiting || now - startedAt >= settings.timeouts().stop().toNanos()) {
                 log.info(
                         "Forcing an immediate shutdown of postmaster {}: {}",
@@ -195,6 +216,22 @@ public final class Postmaster {
             awaitExit(postmaster, POLL_INTERVAL);
         }
         return awaitAllExited(IMMEDIATE_TIMEOUT);
+    }
+
+    /** Uses signals, because a stopping server accepts no queries. The consumers resume from their slots. */
+    private void terminateLogicalSenders(PhysicalSenders physical) {
+        PostgresProcesses.walSenders(settings.data()).stream()
+                .filter(sender -> !physical.all().contains(sender.pid()))
+                .forEach(sender -> {
+                    log.info("Terminating logical WAL sender {}, which delays the shutdown", sender.pid());
+                    sender.destroy();
+                });
+    }
+
+    private boolean hasStandbySender(Optional<PhysicalSenders> senders) {
+        return PostgresProcesses.walSenders(settings.data()).stream()
+                .anyMatch(sender -> senders.map(known -> known.standbys().contains(sender.pid()))
+                        .orElse(true));
     }
 
     /** Returns whether a stopping server has written its shutdown checkpoint. */

@@ -10,7 +10,6 @@ import dev.holdfast.agent.postgres.clone.InPlaceRewind;
 import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.LocalServer;
-import dev.holdfast.agent.postgres.process.LogicalSlots;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.process.Postmaster;
 import dev.holdfast.agent.postgres.process.ServerObservation;
@@ -450,10 +449,7 @@ public final class StandbySetup {
                     "The standby is not streaming from " + upstream + ". Check the server log; if the"
                             + " upstream has removed WAL that the standby needs, reinitialize the standby");
         }
-        local.queryValue("""
-                SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots
-                WHERE slot_type = 'physical' AND NOT active AND starts_with(slot_name, ?)""", SlotName.PREFIX);
-        LogicalSlots.dropOrphans(local);
+        SlotAudit.dropStandbySlots(local, local.observe().slots());
     }
 
     private void requireSameWal(ServerObservation own, Endpoint upstream, PostgresClient source)

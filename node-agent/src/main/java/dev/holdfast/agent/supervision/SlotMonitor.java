@@ -1,0 +1,72 @@
+package dev.holdfast.agent.supervision;
+
+import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.agent.postgres.replication.SlotAudit;
+import dev.holdfast.model.replication.SyncQuorum;
+import java.util.Optional;
+
+/** Audits the server's replication slots, and keeps their consumers behind asynchronous standbys. Not thread-safe. */
+public final class SlotMonitor {
+
+    private final LocalServer local;
+    private final CommandExecutor executor;
+    private final PostgresSupervisor supervisor;
+    private final SlotAudit audit;
+
+    public SlotMonitor(PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor) {
+        this.local = engine.localServer();
+        this.executor = executor;
+        this.supervisor = supervisor;
+        this.audit = new SlotAudit(local);
+    }
+
+    /** Runs one check on the supervisor's last observation. While the server does not respond, the findings stand. */
+    public void check() {
+        AgentRecord record = executor.record();
+        if (record.assignment().isEmpty() || !local.isRunning()) {
+            audit.reset();
+            return;
+        }
+        Optional<ServerObservation> observed = supervisor.status().observation();
+        if (observed.isPresent() && record.fenced().isEmpty()) {
+            local.problems().run("check the replication slots", () -> {
+                audit.run(observed.get(), record.upstreamAddress());
+                if (hasOutdatedStandbySlots(record)) {
+                    executor.runIfIdle("update " + ManagedSettings.STANDBY_SLOTS, this::updateStandbySlots);
+                }
+            });
+        }
+    }
+
+    /** With synchronous standbys, the parameter changes together with the quorum. */
+    private boolean hasOutdatedStandbySlots(AgentRecord record) throws PostgresException {
+        boolean isAsyncPrimary = record.servesAsPrimary()
+                && record.fenced().isEmpty()
+                && record.syncQuorum().filter(SyncQuorum::guaranteesNothing).isPresent()
+                && !local.dataDirectory().hasStandbySignal();
+        if (!isAsyncPrimary) {
+            return false;
+        }
+        ManagedSettings settings = asyncSettings();
+        return ManagedSettings.synchronizesSlots(settings.parameters())
+                && !local.dataDirectory().hasSettings(settings);
+    }
+
+    private void updateStandbySlots(AgentRecord record) throws PostgresException, InterruptedException {
+        // A quorum whose change was interrupted is not recorded yet, and must not be removed.
+        if (hasOutdatedStandbySlots(record)
+                && local.observe().synchronousStandbyNames().isEmpty()) {
+            local.apply(asyncSettings(), local.dataDirectory().areClientsBlocked());
+        }
+    }
+
+    private ManagedSettings asyncSettings() throws PostgresException {
+        return local.primarySettings(Optional.of(ManagedSettings.formatAny(SyncQuorum.NONE)));
+    }
+}
