@@ -71,7 +71,8 @@ final class TestPostgresBinaries {
         }
     }
 
-    private static void skip(String reason) {
+    /** Skips the test, or fails it if {@code CI} is set. */
+    static void skip(String reason) {
         assertThat(System.getenv("CI")).as(reason).isNull();
         System.out.println("SKIPPED: " + reason);
         assumeTrue(false, reason);
