@@ -72,7 +72,7 @@ final class ApplicationService {
         Optional<ApplicationSettings> before =
                 change.resource(RegionResources.APPLICATION, id).map(Application::settings);
         ResponseEntity<?> response = save(change, preconditions, id, declared);
-        // After validation, so that nobody confirms an invalid declaration. A rejection rolls the transaction back.
+        // Only a valid declaration asks for confirmation. A rejection rolls the transaction back.
         boolean stopsAll = runsNothing(declared)
                 && before.filter(ApplicationService::runsNothing).isEmpty();
         Predicate<RegionId> isDropped = region -> !declared.regions().containsKey(region)
