@@ -246,7 +246,10 @@ class BackupsApiTest extends RecoveryApiTestBase {
         backupStatus()
                 .andExpect(jsonPath("$.backups[1].integrity").value("CORRUPT"))
                 .andExpect(jsonPath("$.problems", hasItem(containsString("Repair the database"))));
-        backupReconciler.runOnce();
+        reconcileBackupsUntil(() -> meters.find("holdfast.backups.last.completed")
+                        .tag("cluster", db.value())
+                        .gauge()
+                != null);
         assertThat(gauge("last.completed")).isEqualTo((double)
                 repository().backups.getFirst().completedAt().getEpochSecond());
 
