@@ -408,7 +408,9 @@ final class BackupTasks implements JobRunner {
             Repository repository, BackupLocation location, Optional<ClusterHistory> history, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
-        while (!new RecoveryPlanner(catalog, history)
+        // The node's timeline says nothing about promotions in another cluster.
+        while (location.cluster().equals(cluster)
+                && !new RecoveryPlanner(catalog, history)
                         .findMissingRetainedWal(location.settings())
                         .isEmpty()
                 && hasNewTimeline()) {
