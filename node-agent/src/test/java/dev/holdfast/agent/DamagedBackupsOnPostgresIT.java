@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupIntegrity;
+import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
@@ -21,7 +23,9 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -207,6 +211,39 @@ class DamagedBackupsOnPostgresIT {
             assertThat(backups(node)).containsExactly(snapshot, next);
             assertThat(manifest).hasSameBinaryContentAs(manifest.resolveSibling("backup.manifest.copy"));
         }
+    }
+
+    @Test
+    void defaultRetentionKeepsWindowAndAdoptedBackups() throws Exception {
+        try (BackupNode node = start(false)) {
+            List<Backup> taken = new ArrayList<>();
+            for (int days : List.of(30, 25, 20, 0)) {
+                Backup backup = node.backUp(location, BackupType.FULL);
+                taken.add(backup.withCompletedAt(backup.completedAt().minus(Duration.ofDays(days)))
+                        .withJob(backup.job().filter(_ -> days < 30)));
+                Files.writeString(
+                        directoryOf(backup).resolve("backup.json"),
+                        HoldfastJson.jsonMapper().writeValueAsString(taken.getLast()));
+            }
+            JobAction retention = new JobAction.ApplyRetention(Instant.now());
+
+            node.succeed(withRetention(BackupRetention.DEFAULT), retention);
+
+            BackupCatalog catalog = node.api().catalog(location);
+            assertThat(catalog.backups()).containsExactly(taken.get(0), taken.get(2), taken.get(3));
+            assertThat(catalog.wal().getFirst().lastSegment())
+                    .as("the adopted backup keeps its WAL up to the next backup")
+                    .isEqualTo(taken.get(1).startLsn().value() / catalog.segmentSize());
+
+            node.succeed(
+                    withRetention(new BackupRetention(Optional.of(Duration.ofDays(14)), Optional.empty())), retention);
+
+            assertThat(backups(node)).containsExactly(taken.get(2), taken.get(3));
+        }
+    }
+
+    private BackupLocation withRetention(BackupRetention retention) {
+        return new BackupLocation(location.cluster(), location.settings().withRetention(retention));
     }
 
     @Test
