@@ -38,6 +38,20 @@ class BackupCommandsTest {
     }
 
     @Test
+    void selectsSecondRepository() {
+        cli.on("GET /clusters/db/backups", """
+                {'backups': [{'label': 'B1'}], 'problems': [], 'secondRepository': {'backups': [{'label': 'B2'}]}}""")
+                .on("DELETE /snapshots/db/before?repository=SECOND", 202, "{'id': 'op'}")
+                .on("DELETE /clusters/db/backups/B2?repository=SECOND", 202, "{'id': 'op'}");
+
+        assertThat(cli.run("get backups --cluster db --repository second").out())
+                .contains("B2")
+                .doesNotContain("B1");
+        cli.run("snapshot db before --delete --repository second").assertExit(ExitCode.OK);
+        cli.run("backup db --delete B2 --repository second").assertExit(ExitCode.OK);
+    }
+
+    @Test
     void doesNotCallAnUnreadableRepositoryEmpty() {
         cli.on("GET /clusters/db/backups", "{'backups': [], 'problems': ['Connection refused']}");
 

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
+import dev.holdfast.cli.api.RepositoryName;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.resource.ResourceKind;
@@ -30,6 +31,9 @@ public final class BackupCommand extends StartCommand {
     @Option(names = "--cascade", description = "With --delete, also delete the backups that depend on it.")
     private boolean cascade;
 
+    @Option(names = "--repository", paramLabel = "WHICH", description = "first (default) or second.")
+    private @Nullable RepositoryName repository;
+
     private enum Type {
         FULL,
         DIFFERENTIAL,
@@ -44,12 +48,14 @@ public final class BackupCommand extends StartCommand {
     ApiPath path() {
         return delete == null
                 ? ResourceKind.CLUSTER.path(cluster, "backups")
-                : ResourceKind.CLUSTER.path(cluster, "backups", delete).withFlag("cascade", cascade);
+                : ResourceKind.CLUSTER.path(cluster, "backups", delete).withFlag("cascade", cascade).with("repository", repository);
     }
 
     @Override
     ObjectNode body() {
-        return Json.object().put("type", type == null ? null : type.name());
+        return Json.object()
+                .put("type", type == null ? null : type.name())
+                .put("repository", repository == null ? null : repository.name());
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
+import dev.holdfast.cli.api.RepositoryName;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.session.Session;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,18 +26,24 @@ public final class SnapshotCommand extends StartCommand {
     @Option(names = "--delete", description = "Make the snapshot an ordinary backup, and then apply retention.")
     private boolean delete;
 
+    @Option(names = "--repository", paramLabel = "WHICH", description = "first (default) or second.")
+    private @Nullable RepositoryName repository;
+
     public SnapshotCommand(Session session) {
         super(session);
     }
 
     @Override
     ApiPath path() {
-        return delete ? ApiPath.of("snapshots", cluster, name) : ApiPath.of("snapshots");
+        return delete ? ApiPath.of("snapshots", cluster, name).with("repository", repository) : ApiPath.of("snapshots");
     }
 
     @Override
     ObjectNode body() {
-        return Json.object().put("cluster", cluster).put("name", name);
+        return Json.object()
+                .put("cluster", cluster)
+                .put("name", name)
+                .put("repository", repository == null ? null : repository.name());
     }
 
     @Override

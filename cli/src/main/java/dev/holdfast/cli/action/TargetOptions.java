@@ -1,5 +1,6 @@
 package dev.holdfast.cli.action;
 
+import dev.holdfast.cli.api.RepositoryName;
 import dev.holdfast.cli.output.Json;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,12 @@ final class TargetOptions {
             description = "Timeline to follow. Default: the one that contains the target.")
     private @Nullable Integer timeline;
 
+    @Option(
+            names = "--repository",
+            paramLabel = "WHICH",
+            description = "first or second. Default: the better one for a restore, and first for a verification.")
+    private @Nullable RepositoryName repository;
+
     /** Returns the target of a request, with null for each option that is not set. */
     ObjectNode toJson() {
         return Json.object()
@@ -47,6 +54,7 @@ final class TargetOptions {
                 .put("restorePoint", restorePoint)
                 .put("snapshot", snapshot)
                 .put("backup", backup)
-                .put("timeline", timeline);
+                .put("timeline", timeline)
+                .put("repository", repository == null ? null : repository.name());
     }
 }

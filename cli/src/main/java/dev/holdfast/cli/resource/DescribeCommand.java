@@ -98,6 +98,9 @@ public final class DescribeCommand implements Runnable {
             fields.remove("nodes");
             fields.withObjectProperty("declaration").remove(List.of("id", "nodes"));
             fields.withObjectProperty("backups").remove(List.of("cluster", "backups"));
+            if (fields.at("/backups/secondRepository") instanceof ObjectNode second) {
+                second.remove(List.of("backups", "problems"));
+            }
             addTable(tables, "nodes", ResourceKind.NODE.columns(), resource.path("nodes"));
             fields.withObjectProperty("failoverReadiness").remove("failureDomains");
             addTable(

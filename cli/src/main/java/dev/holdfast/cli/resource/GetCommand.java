@@ -1,6 +1,7 @@
 package dev.holdfast.cli.resource;
 
 import dev.holdfast.cli.api.ApiPath;
+import dev.holdfast.cli.api.RepositoryName;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.output.Column;
 import dev.holdfast.cli.output.Json;
@@ -42,6 +43,12 @@ public final class GetCommand implements Runnable {
             description = "List only those of this cluster. Required for backups and snapshots.")
     private @Nullable String cluster;
 
+    @Option(
+            names = "--repository",
+            paramLabel = "WHICH",
+            description = "List the backups or snapshots in the first (default) or second repository.")
+    private @Nullable RepositoryName repository;
+
     @Option(names = "--region", paramLabel = "ID", description = "List only those of this region.")
     private @Nullable String region;
 
@@ -81,6 +88,9 @@ public final class GetCommand implements Runnable {
         if (id == null && cluster == null && (kind == ResourceKind.BACKUP || kind == ResourceKind.SNAPSHOT)) {
             throw CommandException.usage("--cluster is required for " + kind.plural());
         }
+        if (repository != null && kind != ResourceKind.BACKUP && kind != ResourceKind.SNAPSHOT) {
+            throw CommandException.usage("--repository applies only to backups and snapshots");
+        }
         if (kind == ResourceKind.BACKUP && cluster != null) {
             printBackups(cluster);
             return;
@@ -118,6 +128,7 @@ public final class GetCommand implements Runnable {
     private List<JsonNode> list() {
         ApiPath path = ApiPath.of(kind.plural())
                 .with("cluster", cluster)
+                .with("repository", repository)
                 .with("region", region)
                 .with("state", state == null ? null : state.toUpperCase(Locale.ROOT));
         return truncate(
@@ -135,12 +146,24 @@ public final class GetCommand implements Runnable {
         return items.subList(0, maximum);
     }
 
-    /** Also shows the recovery windows, and the problems, which may be the reason why the list is empty. */
-    private void printBackups(String clusterId) {
+    /** Returns the status of the repository, and prints the problems, which may be the reason why it lists nothing. */
+    private ObjectNode getRepository(String clusterId) {
         ObjectNode status = session.api()
                 .get(ResourceKind.CLUSTER.path(clusterId, "backups"))
                 .asObject();
         status.path("problems").forEach(problem -> session.terminal().note("warning: " + problem.asString()));
+        if (repository == RepositoryName.SECOND) {
+            if (!status.hasNonNull("secondRepository")) {
+                throw CommandException.usage("cluster " + clusterId + " has no second repository");
+            }
+            return status.get("secondRepository").asObject();
+        }
+        return status;
+    }
+
+    /** Also shows the recovery windows. */
+    private void printBackups(String clusterId) {
+        ObjectNode status = getRepository(clusterId);
         List<JsonNode> backups = truncate(status.path("backups").valueStream().toList());
         if (backups.isEmpty() && output.isTable()) {
             if (status.path("problems").isEmpty()) {
