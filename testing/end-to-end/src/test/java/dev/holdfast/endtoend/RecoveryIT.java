@@ -9,6 +9,7 @@ import dev.holdfast.testing.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -60,6 +61,54 @@ class RecoveryIT {
     @Test
     void postgres18WithS3() throws Exception {
         recoverFromS3(BackupTools.postgresBinDir(18));
+    }
+
+    /** Each listing of the second repository takes longer than failover-service waits for an agent. */
+    @Test
+    void restoresFromSlowSecondRepositoryAfterLosingFirst() throws Exception {
+        Path first = Files.createDirectory(directory.resolve("first"));
+        Path second = Files.createDirectory(directory.resolve("second"));
+        Path lost = directory.resolve("first.lost");
+        Path pgbackrest =
+                Files.writeString(directory.resolve("slow-pgbackrest"), """
+                #!/bin/sh
+                case "$PGBACKREST_REPO1_PATH $*" in */second*repo-ls*--recurse*) [ ! -e '%s' ] || sleep 35 ;; esac
+                exec '%s' "$@"
+                """.formatted(lost, BackupTools.pgbackrest()));
+        Files.setPosixFilePermissions(pgbackrest, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Map<String, Object> backup = Map.of(
+                "repository", Map.of("directory", first.toString()),
+                "secondRepository", Map.of("directory", second.toString()),
+                "schedule", Map.of());
+        try (CompactInstallation installation = new CompactInstallation(directory.resolve("installation"))) {
+            try {
+                installation.start(BackupTools.postgresBinDir(18), pgbackrest, Map.of("backup", backup));
+                eventually("both repositories have a backup")
+                        .atMost(TIMEOUT.multipliedBy(3))
+                        .until(() -> installation
+                                .control()
+                                .get(BACKUPS)
+                                .at("/secondRepository/backups/0")
+                                .isObject());
+                awaitProtected(installation);
+                execute(installation, "CREATE TABLE IF NOT EXISTS public.ledger (id integer PRIMARY KEY)");
+                Files.move(first, lost);
+                append(installation, 1, 20);
+
+                JsonNode status = installation.control().get(BACKUPS);
+                JsonNode started =
+                        installation.control().post("/api/v1/restores", "{\"cluster\": \"db\", \"confirm\": \"db\"}");
+
+                assertThat(status.path("problems").toString())
+                        .contains(first.toString())
+                        .doesNotContain("unreachable");
+                installation.control().awaitSuccess(started.path("operation"), TIMEOUT.multipliedBy(3));
+                assertLedgerEndsAt(installation, 20);
+            } catch (Exception | AssertionError e) {
+                installation.printDiagnostics();
+                throw e;
+            }
+        }
     }
 
     private void recoverFromDirectory(Path binDir) throws Exception {
