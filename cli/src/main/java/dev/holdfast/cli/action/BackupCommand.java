@@ -48,7 +48,10 @@ public final class BackupCommand extends StartCommand {
     ApiPath path() {
         return delete == null
                 ? ResourceKind.CLUSTER.path(cluster, "backups")
-                : ResourceKind.CLUSTER.path(cluster, "backups", delete).withFlag("cascade", cascade).with("repository", repository);
+                : ResourceKind.CLUSTER
+                        .path(cluster, "backups", delete)
+                        .withFlag("cascade", cascade)
+                        .with("repository", repository);
     }
 
     @Override

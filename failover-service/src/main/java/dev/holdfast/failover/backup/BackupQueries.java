@@ -188,7 +188,7 @@ public final class BackupQueries {
         return jobs.listing(BackupOperations.standbysFirst(cluster), locationOf(cluster, repository));
     }
 
-    /** Returns the problem for a question that only a current listing can answer. The detail is whole sentences. */
+    /** Returns the problem for a request that needs a current listing. The detail is whole sentences. */
     public static ProblemException listingInProgress(RepositoryListing listing, String detail) {
         Instant startedAt = listing.startedAt().truncatedTo(ChronoUnit.SECONDS);
         return new ProblemException(

@@ -10,12 +10,17 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.RepositoryListing;
 import dev.holdfast.api.backup.RepositoryListing.State;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.postgres.Lsn;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -91,6 +96,34 @@ class SharedListingsTest {
         awaitEarlier();
 
         labels.set(Set.of("B1"));
+
+        assertThat(listings.list(LOCATION).state()).isEqualTo(State.IN_PROGRESS);
+    }
+
+    @Test
+    void dropsListingOfWhichBackupWasDeleted() throws Exception {
+        Backup backup = new Backup(
+                "B1",
+                BackupType.FULL,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                1,
+                Lsn.ZERO,
+                Lsn.ZERO,
+                0,
+                0,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                BackupIntegrity.CLEAN,
+                Optional.empty());
+        labels.set(Set.of("B1", "B2"));
+        finishAfterTenMinutes(() -> new BackupCatalog(
+                Optional.of("1"), BackupCatalog.DEFAULT_SEGMENT_SIZE, List.of(backup), List.of(), List.of()));
+        await().until(() -> listings.list(LOCATION).state() == State.EARLIER);
+
+        labels.set(Set.of("B2"));
 
         assertThat(listings.list(LOCATION).state()).isEqualTo(State.IN_PROGRESS);
     }

@@ -16,7 +16,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /**
- * Stands in for sts.amazonaws.com, and answers every request with the credentials of {@link S3Server}. Needs root,
+ * Stands in for sts.amazonaws.com, and responds to every request with the credentials of {@link S3Server}. Needs root,
  * because pgBackRest 2.55.1 has no option for the host or port.
  */
 public final class StsServer implements AutoCloseable {
