@@ -17,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /** Validates the backup settings of a PostgreSQL cluster, and resolves their masked secrets. */
 public final class BackupValidator {
@@ -134,7 +132,8 @@ public final class BackupValidator {
         });
         violations.addIf(
                 unmasked(repository.gcs().flatMap(GcsBucket::serviceAccountKey))
-                        .filter(key -> !isServiceAccountKey(key))
+                        .filter(key ->
+                                !HoldfastJson.hasTextFields(key, List.of("client_email", "private_key", "token_uri")))
                         .isPresent(),
                 field + ".gcs.serviceAccountKey",
                 "must be the content of a JSON key file, with client_email, private_key and token_uri");
@@ -142,17 +141,6 @@ public final class BackupValidator {
 
     private static Optional<String> unmasked(Optional<String> secret) {
         return secret.filter(value -> !value.equals(RestartHook.MASKED));
-    }
-
-    private static boolean isServiceAccountKey(String text) {
-        try {
-            JsonNode key = HoldfastJson.jsonMapper().readTree(text);
-            return Stream.of("client_email", "private_key", "token_uri")
-                    .allMatch(name -> key.path(name).isString());
-        } catch (JacksonException _) {
-            // The parser's message would quote the secret.
-            return false;
-        }
     }
 
     private static void parse(String field, Optional<String> text, Consumer<String> parser, Violations violations) {

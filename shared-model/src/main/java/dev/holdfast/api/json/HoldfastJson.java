@@ -2,12 +2,15 @@ package dev.holdfast.api.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
+import java.util.List;
 import org.springframework.boot.convert.DurationStyle;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.cfg.DateTimeFeature;
@@ -34,6 +37,16 @@ public final class HoldfastJson {
 
     public static YAMLMapper yamlMapper() {
         return configure(YAMLMapper.builder(new AliasRejectingYamlFactory())).build();
+    }
+
+    /** Returns whether the text is a JSON object with these string fields. No error quotes it, so it may be a secret. */
+    public static boolean hasTextFields(String text, List<String> names) {
+        try {
+            JsonNode object = jsonMapper().readTree(text);
+            return names.stream().allMatch(name -> object.path(name).isString());
+        } catch (JacksonException _) {
+            return false;
+        }
     }
 
     /** Enables strict parsing and registers the project's types on a mapper of any format. */
