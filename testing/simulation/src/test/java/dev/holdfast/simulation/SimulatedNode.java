@@ -12,6 +12,7 @@ import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.NodeProblem;
+import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState.TimelineStart;
@@ -216,26 +217,40 @@ final class SimulatedNode {
                         diverged,
                         drift,
                         new NodeConditions(
-                                Optional.empty(),
-                                Duration.ZERO,
-                                List.of(),
-                                Optional.empty(),
-                                aheadOfPrimary
-                                        ? List.of(new NodeProblem(NodeProblem.Type.AHEAD_OF_PRIMARY, "is ahead"))
-                                        : List.of(),
-                                confirmed(isPrimary),
-                                Optional.empty(),
-                                postgres == Postgres.RUNNING
-                                        ? Duration.ZERO
-                                        : Duration.ofMillis(clock() - Math.max(agentStartedAt, stoppedAt)),
-                                List.of(),
-                                Optional.empty())),
+                                        Optional.empty(),
+                                        Duration.ZERO,
+                                        List.of(),
+                                        Optional.empty(),
+                                        aheadOfPrimary
+                                                ? List.of(
+                                                        new NodeProblem(NodeProblem.Type.AHEAD_OF_PRIMARY, "is ahead"))
+                                                : List.of(),
+                                        confirmed(isPrimary),
+                                        Optional.empty(),
+                                        postgres == Postgres.RUNNING
+                                                ? Duration.ZERO
+                                                : Duration.ofMillis(clock() - Math.max(agentStartedAt, stoppedAt)),
+                                        List.of(),
+                                        Optional.empty())
+                                .withLogicalSlots(slots(isPrimary).stream()
+                                        .map(ReplicationSlot::name)
+                                        .toList())
+                                .withReplicationSlots(Optional.of(slots(isPrimary)))),
                 new AgentReport.MaintenanceState(
                         Optional.ofNullable(clonedBy),
                         postgres == Postgres.RUNNING ? Optional.ofNullable(lastRestartId) : Optional.empty(),
                         Optional.empty(),
                         Set.of()),
                 new AgentReport.Freshness(Duration.ZERO, false));
+    }
+
+    /** A third of the nodes cannot synchronize the primary's failover slot. */
+    private List<ReplicationSlot> slots(boolean isPrimary) {
+        boolean hasSlot = world.hasFailoverSlot && (isPrimary || Math.floorMod(name.hashCode() + world.seed, 3) != 0);
+        return hasSlot
+                ? List.of(new ReplicationSlot(
+                        "cdc", ReplicationSlot.Kind.LOGICAL, true, true, false, false, 0, Optional.empty()))
+                : List.of();
     }
 
     private Optional<WalPosition> confirmed(boolean isPrimary) {

@@ -69,6 +69,9 @@ final class SimulationWorld {
     private long lastGeneration;
     final long seed;
 
+    /** Whether the cluster has a failover slot, which influences the choice of a candidate. */
+    boolean hasFailoverSlot;
+
     SimulationWorld(long seed, SimulationOptions options, boolean traced) {
         this.seed = seed;
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -169,6 +172,7 @@ final class SimulationWorld {
 
     /** Injects faults and then waits for recovery. Throws if an invariant is violated. */
     void run() {
+        hasFailoverSlot = seed % 4 == 3;
         FaultInjector faultInjector = new FaultInjector(this);
         faultInjector.start();
         MaintenanceRequestGenerator generator = new MaintenanceRequestGenerator(this);
