@@ -99,6 +99,22 @@ class LeaseOnPostgresIT {
         }
     }
 
+    /** Bootstrap starts such a primary with the token that the agent already has. */
+    @Test
+    void primaryWhoseLeaseExpiredResumesAfterRelease() throws Exception {
+        try (AgentUnderTest a = agent("db-1")) {
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(1, 2, lease(a, SHORT));
+            Awaitility.await().atMost(TIMEOUT).until(() -> a.report().state() == PostgresState.FENCED);
+
+            a.execute(1, 2, new CommandAction.Release());
+            assertThat(a.report().exposure().leaseRemaining()).isEmpty();
+            a.execute(1, 2, new CommandAction.Resume());
+
+            a.awaitProbe("/primary", 200);
+        }
+    }
+
     @Test
     void watchdogStopsServerWhenAgentIsDown() throws Exception {
         try (AgentUnderTest a = agent("db-1")) {
