@@ -151,7 +151,10 @@ class RepositoriesOnPostgresIT {
         }
     }
 
-    /** The first repository has these segments, which must not count as evidence for the second. */
+    /**
+     * The first repository has the last segment, which is evidence neither for the second repository nor, with parallel
+     * uploads, for an earlier segment.
+     */
     @Test
     void leftoverWalReachesBothRepositoriesWithAsynchronousArchiving() throws Exception {
         BackupLocation both = twoRepositories(true);
@@ -164,11 +167,18 @@ class RepositoriesOnPostgresIT {
             promoted.agent.execute(1, 4, new CommandAction.Restart("archive_mode"));
             both.all().forEach(promoted::configure);
             old.succeed(second, FULL);
+            String overtaken = writeSegments(old, 1, 1);
+            old.succeed(second, new JobAction.ArchiveWal());
             unmount("second");
-            String last = writeSegments(old, 1, 3);
+            String last = writeSegments(old, 2, 3);
             old.succeed(both, new JobAction.ArchiveWal());
             await().atMost(TIMEOUT).until(() -> promoted.ledger().equals("3/3"));
             old.agent.execute(2, 5, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
+            Path first = directory.resolve("first");
+            Files.delete(first.resolve(files(first).stream()
+                    .filter(file -> file.contains(overtaken + "-"))
+                    .findFirst()
+                    .orElseThrow()));
             promoted.agent.execute(2, 5, new CommandAction.Detach());
             promoted.agent.execute(2, 6, new CommandAction.Promote(SyncQuorum.NONE));
             assertThat(files(directory.resolve("second.away"))).noneMatch(file -> file.contains(last));
@@ -178,6 +188,9 @@ class RepositoriesOnPostgresIT {
             promoted.succeed(second, new JobAction.ArchiveWal());
             await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> hasContinuousWal(promoted, second));
             assertThat(files(directory.resolve("second"))).anyMatch(file -> file.contains(last));
+            await().atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .until(() -> files(first).stream().anyMatch(file -> file.contains(overtaken + "-")));
         }
     }
 

@@ -111,6 +111,17 @@ public record EngineSettings(
         }
     }
 
+    /** Returns whether segments can reach a backup repository out of order. All nodes have the same setting. */
+    public boolean archivesAsynchronously() throws IOException {
+        for (String id : repositoryIds()) {
+            Path script = backupDirectory().resolve("archive-" + id);
+            if (!Files.notExists(script) && Files.readString(script).contains("--archive-async")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static String restoreCommandOf(Path script) {
         return "sh " + Shell.quote(script.toString().replace("%", "%%")) + " %f \"%p\"";
     }

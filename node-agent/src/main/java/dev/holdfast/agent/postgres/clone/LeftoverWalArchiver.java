@@ -260,8 +260,8 @@ public final class LeftoverWalArchiver {
         }
 
         /**
-         * Archives WAL that was received before the promotion and is missing from the archive. The former primary
-         * archived in sequence, so all files older than an archived one are also archived.
+         * Archives WAL that was received before the promotion and is missing from the archive. Unless the former
+         * primary archived asynchronously, all files older than an archived one are also archived.
          */
         void archiveReceived() throws PostgresException, InterruptedException {
             if (command.isPresent() && wasRecentlyPromoted()) {
@@ -270,13 +270,18 @@ public final class LeftoverWalArchiver {
                     log.warn(
                             "Cannot check the archive for missing WAL of the former primary: restore-command is not set");
                 }
+                List<String> received = receivedSegments();
                 for (String restoreCommand : archives) {
-                    for (String file : findMissingSegments(restoreCommand)) {
+                    for (String file : findMissingSegments(restoreCommand, received)) {
                         if (!local.isRunning()) {
                             return; // Checked again when the server is running.
                         }
                         archive(local.dataDirectory().path(), file);
                     }
+                }
+                // This reads every segment from the archive, so it comes after the newest ones are safe.
+                if (archivesAsynchronously() && !fillGaps(archives, received)) {
+                    return;
                 }
             }
             if (firstFailed.isEmpty()) {
@@ -291,10 +296,10 @@ public final class LeftoverWalArchiver {
                     .isPresent();
         }
 
-        private Deque<String> findMissingSegments(String restoreCommand)
-                throws PostgresException, InterruptedException {
+        /** Returns the segments of earlier timelines that PostgreSQL regards as archived, newest first. */
+        private List<String> receivedSegments() throws PostgresException {
             Path data = local.dataDirectory().path();
-            List<String> newestFirst = filesWithStatus(data, DONE_SUFFIX).stream()
+            return filesWithStatus(data, DONE_SUFFIX).stream()
                     .filter(file -> SEGMENT.matcher(file).matches())
                     .filter(file -> WalDirectory.timelineOf(file) < timeline)
                     .filter(file -> Files.exists(walDirectory(data).resolve(file)))
@@ -302,6 +307,32 @@ public final class LeftoverWalArchiver {
                             .thenComparing(Comparator.naturalOrder())
                             .reversed())
                     .toList();
+        }
+
+        /**
+         * Archives the segments whose upload was overtaken by a later one, and returns whether all were checked. Only the
+         * last timeline is checked, because the final segment of an earlier one is incomplete.
+         */
+        private boolean fillGaps(List<String> archives, List<String> newestFirst)
+                throws PostgresException, InterruptedException {
+            Path data = local.dataDirectory().path();
+            for (String restoreCommand : archives) {
+                for (String file : newestFirst) {
+                    if (!local.isRunning() || failures >= MAX_FAILURES_PER_PASS) {
+                        return false;
+                    }
+                    if (WalDirectory.timelineOf(file) == WalDirectory.timelineOf(newestFirst.getFirst())
+                            && !isArchived(restoreCommand, data, file)) {
+                        archive(data, file);
+                    }
+                }
+            }
+            return true;
+        }
+
+        private Deque<String> findMissingSegments(String restoreCommand, List<String> newestFirst)
+                throws PostgresException, InterruptedException {
+            Path data = local.dataDirectory().path();
             Deque<String> missing = new ArrayDeque<>();
             for (String file : newestFirst) {
                 if (isArchived(restoreCommand, data, file)) {
@@ -369,6 +400,14 @@ public final class LeftoverWalArchiver {
             return local.settings().restoreCommands();
         } catch (IOException e) {
             throw new PostgresException("Cannot read the list of backup repositories: " + e, e);
+        }
+    }
+
+    private boolean archivesAsynchronously() throws PostgresException {
+        try {
+            return local.settings().archivesAsynchronously();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read the archiving scripts: " + e, e);
         }
     }
 
