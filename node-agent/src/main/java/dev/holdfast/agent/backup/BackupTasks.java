@@ -169,11 +169,11 @@ final class BackupTasks implements JobRunner {
                     Optional.empty(),
                     Optional.of(backup.label()));
         }
-        plan(
-                new RecoveryPlanner(catalog),
-                RecoveryTarget.LATEST
-                        .withBackup(Optional.of(backup.label()))
-                        .withTimeline(Optional.of(backup.timeline())));
+        try {
+            new RecoveryPlanner(catalog).requireRestorable(backup);
+        } catch (UnrecoverableTargetException e) {
+            throw new PostgresException(String.valueOf(e.getMessage()), e);
+        }
         openWindow(backup, location);
         return succeeded(
                 id,

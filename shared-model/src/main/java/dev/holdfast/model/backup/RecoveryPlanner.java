@@ -62,6 +62,17 @@ public final class RecoveryPlanner {
     }
 
     /**
+     * Checks that the backup can be restored up to its own end. Later WAL does not matter: with asynchronous archiving, a
+     * listing can show a segment whose predecessor is still being uploaded.
+     *
+     * @throws UnrecoverableTargetException if its own WAL is missing, or it is not in the history of its timeline
+     */
+    public void requireRestorable(Backup backup) throws UnrecoverableTargetException {
+        Timeline own = catalog.timeline(backup.timeline());
+        requireOwnWal(selectBackup(RecoveryTarget.LATEST.withBackup(Optional.of(backup.label())), own), own);
+    }
+
+    /**
      * Returns the windows of the cluster's timeline and of those that its restores replaced, oldest first. A backup has
      * none until a later commit is known to be archived.
      */

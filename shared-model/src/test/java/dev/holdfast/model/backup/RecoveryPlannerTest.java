@@ -64,6 +64,15 @@ class RecoveryPlannerTest {
     }
 
     @Test
+    void backupNeedsOnlyItsOwnWalToBeRestorable() throws Exception {
+        RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 3), wal(1, 5, 5)));
+
+        planner.requireRestorable(BACKUPS.getFirst());
+        assertThatThrownBy(() -> planner.requireRestorable(BACKUPS.getLast()))
+                .hasMessageContaining("its own WAL segment 000000010000000000000006");
+    }
+
+    @Test
     void gapEndsWindowAndPreventsRecoveryBeyondIt() throws Exception {
         RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 3), wal(1, 5, 7), wal(1, 9, 9)));
 
