@@ -1,9 +1,11 @@
 package dev.holdfast.region.declaration;
 
+import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.PostgresSettings.Listeners;
 import dev.holdfast.model.publication.Publication;
@@ -121,6 +123,12 @@ public final class ClusterRemovals {
         repositories(before.cluster().settings())
                 .filter(repository -> !kept.contains(repository.location()))
                 .forEach(repository -> effects.add(describeRemoval(repository)));
+        ClusterId id = before.cluster().id();
+        String stanza = new BackupLocation(id, current.get()).stanza();
+        after.backup()
+                .map(backup -> new BackupLocation(id, backup).stanza())
+                .filter(next -> !next.equals(stanza))
+                .ifPresent(next -> effects.add("leaves the backups in stanza " + stanza + " for stanza " + next));
         boolean resetsRetention = after.backup()
                 .map(BackupSettings::retention)
                 .filter(retention -> retention.equals(BackupRetention.DEFAULT)

@@ -122,6 +122,7 @@ class RemovalsApiTest extends ApiTest {
     @CsvSource(delimiter = '|', textBlock = """
             null                                    | ends backups to /backups and discards their encryption key
             {"repository": {"directory": "/other"}} | ends backups to /backups
+            {"pgbackrest": {"stanza": "main"}}      | leaves the backups in stanza orders for stanza main
             {"retention": null}                     | resets postgresql.backup.retention
             """)
     void losingBackupsNeedsConfirmation(String backup, String effect) {
