@@ -3,6 +3,7 @@ package dev.holdfast.agent.backup.storage;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.DataDirectory;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.api.VisibleText;
@@ -367,13 +368,15 @@ final class PgBackRestRepository implements Repository {
 
     /**
      * Deletes the directory of the backup that has just failed. pgBackRest keeps it until the next backup, and if it has
-     * filled the repository, it blocks WAL archiving. With several new directories, another host is writing too.
+     * filled the repository, it blocks WAL archiving. With several new directories, another host is writing too. After a
+     * demotion, even a single one may belong to the new primary.
      */
     private void deleteIncomplete(List<String> earlier) throws IOException, PostgresException, InterruptedException {
         List<String> created = backupDirectories().stream()
                 .filter(name -> !earlier.contains(name))
                 .toList();
-        if (created.size() == 1 && !listedLabels().contains(created.getFirst())) {
+        boolean demoted = new DataDirectory(settings.data(), settings.data()).hasStandbySignal();
+        if (!demoted && created.size() == 1 && !listedLabels().contains(created.getFirst())) {
             String directory = backupPath() + "/" + created.getFirst();
             if (query("repo-ls", directory).lines().noneMatch("backup.manifest"::equals)) {
                 remove(directory);
