@@ -4,6 +4,7 @@ import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.FailoverHook.When;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverIds;
@@ -14,6 +15,7 @@ import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Determines which hooks a decision makes due. They are stored in the same transaction as the decision, so any replica
@@ -21,12 +23,19 @@ import java.util.Optional;
  */
 public final class HookPlanner {
 
+    private static final Set<EventType> RECORD_REPLACED =
+            Set.of(EventType.CLUSTER_RESTORED, EventType.CLUSTER_BOOTSTRAPPED);
+
     private HookPlanner() {}
 
     /** Returns the hooks that are due once {@code decision}, which was made on {@code stored}, is stored. */
     public static HookRuns planRunsAfter(
             ClusterPrimary stored, List<FailoverHook> declared, FailoverDecision decision) {
         HookRuns runs = stored.hooks();
+        if (decision.events().stream().map(FailoverEvent::type).anyMatch(RECORD_REPLACED::contains)) {
+            // The failover of the former record has no outcome.
+            return runs.withoutActiveFailover();
+        }
         Optional<ActiveFailover> activeFailover =
                 decision.record().activeFailover().or(() -> decision.before().activeFailover());
         if (activeFailover.isEmpty()) {
@@ -52,8 +61,6 @@ public final class HookPlanner {
                 case FAILOVER_CANCELLED ->
                     withAfterHooks(Outcome.CANCELLED, runs, declared, activeFailover.get(), record);
                 case FAILOVER_ABORTED -> withAfterHooks(Outcome.ABORTED, runs, declared, activeFailover.get(), record);
-                // The record was replaced, so its failover has no outcome.
-                case CLUSTER_RESTORED, CLUSTER_BOOTSTRAPPED -> runs.withoutActiveFailover();
                 default -> runs;
             };
         }
