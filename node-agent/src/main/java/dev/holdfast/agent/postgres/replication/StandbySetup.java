@@ -144,12 +144,15 @@ public final class StandbySetup {
      * Returns whether the upstream is a standby that has all WAL of this one. This standby can then stream from it,
      * either to follow it to the new timeline at promotion, which shortens the write outage, or to fetch missing WAL
      * before its own promotion.
+     *
+     * <p>A standby that is not streaming reports the timeline of its last restartpoint, which is older than that of its
+     * WAL soon after a promotion. PostgreSQL refuses to stream from an upstream that really is on an older timeline.
      */
     private static boolean canCascadeFrom(ServerObservation own, ServerObservation upstream) {
         return own.inRecovery()
                 && own.endKnown()
                 && upstream.systemIdentifier().equals(own.systemIdentifier())
-                && upstream.timeline() == own.timeline()
+                && upstream.timeline() <= own.timeline()
                 && !upstream.flushed().orElse(Lsn.ZERO).isBefore(own.flushed().orElse(Lsn.ZERO));
     }
 
