@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /** Fetches segments from a repository into a temporary directory, and scans them for commits. Not thread-safe. */
 final class ArchivedWal implements AutoCloseable {
@@ -60,6 +61,17 @@ final class ArchivedWal implements AutoCloseable {
      */
     SegmentScan scan(LongFunction<String> names, long segment, long lastSegment, Instant limit)
             throws IOException, PostgresException, InterruptedException {
+        return scan(names, segment, lastSegment, limit, _ -> false);
+    }
+
+    /**
+     * Scans a segment that may be unfinished.
+     *
+     * @param mayEndAt whether the WAL can end at this LSN without being damaged
+     * @throws PostgresException if the segment cannot be fetched or is damaged
+     */
+    SegmentScan scan(LongFunction<String> names, long segment, long lastSegment, Instant limit, Predicate<Lsn> mayEndAt)
+            throws IOException, PostgresException, InterruptedException {
         List<String> fetched = new ArrayList<>();
         try {
             SegmentScan scan;
@@ -68,7 +80,7 @@ final class ArchivedWal implements AutoCloseable {
                 fetch(fetched.getLast());
                 scan = SegmentScan.of(directory, fetched, new Lsn(segment * segmentSize), limit);
             } while (scan.ending() == SegmentScan.Ending.CONTINUED && segment + fetched.size() <= lastSegment);
-            if (scan.ending() == SegmentScan.Ending.INVALID_RECORD) {
+            if (scan.ending() == SegmentScan.Ending.INVALID_RECORD && !mayEndAt.test(scan.end())) {
                 throw new PostgresException("WAL segment %s is damaged: it has no valid record at LSN %s."
                         .formatted(fetched.getFirst(), scan.end()));
             }

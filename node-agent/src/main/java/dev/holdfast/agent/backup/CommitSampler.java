@@ -98,7 +98,13 @@ final class CommitSampler {
                 try {
                     // A record is not followed into a segment that could not be read.
                     long segment = range.lastSegment() - back;
-                    found = wal.scan(names, segment, errors.isEmpty() ? range.lastSegment() : segment, Instant.MAX)
+                    long lastSegment = errors.isEmpty() ? range.lastSegment() : segment;
+                    found = wal.scan(
+                                    names,
+                                    segment,
+                                    lastSegment,
+                                    Instant.MAX,
+                                    end -> catalog.isJustAfterFork(range.timeline(), end))
                             .last()
                             .map(commit -> new ArchivedCommit(range.timeline(), commit.start(), commit.time()));
                 } catch (PostgresException e) {

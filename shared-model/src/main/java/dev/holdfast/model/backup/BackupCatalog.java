@@ -125,6 +125,19 @@ public record BackupCatalog(
                 .orElseGet(() -> Timeline.withoutHistory(id));
     }
 
+    /**
+     * Returns whether another timeline forked from this one in the segment of the LSN, and not after it. A former primary
+     * can archive that segment unfinished, and the history that continues does not need it.
+     */
+    public boolean isJustAfterFork(int timeline, Lsn lsn) {
+        return histories.stream()
+                .map(Timeline::lineage)
+                .filter(lineage ->
+                        lineage.size() > 1 && lineage.get(lineage.size() - 2).timeline() == timeline)
+                .map(lineage -> lineage.getLast().at())
+                .anyMatch(fork -> segmentOf(fork) == segmentOf(lsn) && !lsn.isBefore(fork));
+    }
+
     long segmentOf(Lsn lsn) {
         return lsn.value() / segmentSize;
     }
