@@ -11,6 +11,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +47,8 @@ class DataLossIT {
     void awaitHealthyCluster() throws Exception {
         installation.awaitHealthy();
         database.acknowledgeFailovers();
+        // The rollback in an earlier test remains a risk until a synchronous standby has flushed all WAL.
+        await().until(() -> database.primary().path("durabilityRisks").isEmpty());
     }
 
     @Test
@@ -81,15 +85,8 @@ class DataLossIT {
     void replacesAPrimaryWhoseDataDirectoryWasRolledBack() throws Exception {
         String formerPrimary = database.primaryNode();
         Path data = quickstart.databaseNode(formerPrimary).data();
-        Path snapshot = data.resolveSibling("snapshot");
-        Shell shell = new Shell(Map.of("DATA", data.toString(), "SNAPSHOT", snapshot.toString()));
-        execute("CREATE TABLE public.rolled_back (id int)");
-        execute("CHECKPOINT");
-        // Status 1 means that a file changed while it was read, which is expected of a running server.
-        shell.run("mkdir -m 700 \"$SNAPSHOT\"; { tar -C \"$DATA\" --exclude postmaster.pid -c . || [ $? = 1 ]; }"
-                + " | tar -C \"$SNAPSHOT\" -x");
-        execute("SET synchronous_commit = remote_apply; INSERT INTO public.rolled_back SELECT generate_series(1, 100)");
-        awaitRowsOnEveryNode();
+        Shell shell = snapshotAndInsertRows(data);
+        long drifts = rollbacksInJournal();
 
         List<String> standbys =
                 NODES.stream().filter(node -> !node.equals(formerPrimary)).toList();
@@ -104,12 +101,77 @@ class DataLossIT {
             quickstart.startProcess(node);
         }
 
-        await().until(() -> journal("DRIFT_DETECTED").contains("was rolled back"));
+        await().until(() -> rollbacksInJournal() > drifts);
         quickstart.control().post(DatabaseControl.CLUSTER + "/failover/resume");
 
         installation.awaitHealthy();
         assertThat(database.primaryNode()).isNotEqualTo(formerPrimary);
         awaitRowsOnEveryNode();
+    }
+
+    @Test
+    void keepsAcknowledgedRowsWhenAPrimaryIsRolledBackUnderRunningAgents() throws Exception {
+        String formerPrimary = database.primaryNode();
+        DatabaseNode primary = quickstart.databaseNode(formerPrimary);
+        Shell shell = snapshotAndInsertRows(primary.data());
+        List<DatabaseNode> standbys = NODES.stream()
+                .filter(node -> !node.equals(formerPrimary))
+                .map(quickstart::databaseNode)
+                .toList();
+        List<DatabaseNode> nodes = List.of(standbys.getFirst(), standbys.getLast(), primary);
+        long drifts = rollbacksInJournal();
+
+        quickstart.control().post(DatabaseControl.CLUSTER + "/failover/pause", "{\"reason\": \"test\"}");
+        for (DatabaseNode node : nodes) {
+            signalAgent("STOP", node);
+        }
+        for (DatabaseNode node : nodes) {
+            new DatabaseNode(Optional::empty, node.data()).crash();
+        }
+        shell.run("rm -r \"$DATA\" && mv \"$SNAPSHOT\" \"$DATA\"");
+        signalAgent("CONT", primary);
+        await().during(Duration.ofSeconds(15))
+                .until(() -> primary.postmasterPid().isEmpty());
+        for (DatabaseNode node : standbys) {
+            signalAgent("CONT", node);
+        }
+
+        await().until(() -> rollbacksInJournal() > drifts);
+        assertThat(quickstart
+                        .control()
+                        .get(DatabaseControl.CLUSTER + "/readiness")
+                        .path("dataLoss")
+                        .asString())
+                .isEqualTo("UNKNOWN");
+        quickstart.control().post(DatabaseControl.CLUSTER + "/failover/resume");
+        installation.awaitHealthy();
+        assertThat(database.primaryNode()).isNotEqualTo(formerPrimary);
+        awaitRowsOnEveryNode();
+    }
+
+    private static void signalAgent(String signal, DatabaseNode node) throws Exception {
+        RunningQuickstart.signal(signal, node.agent().get().orElseThrow());
+    }
+
+    private long rollbacksInJournal() throws Exception {
+        return Pattern.compile("rolled back")
+                .matcher(journal("DRIFT_DETECTED"))
+                .results()
+                .count();
+    }
+
+    /** Copies the primary's data, and then inserts 100 rows. The shell has the variables DATA and SNAPSHOT. */
+    private Shell snapshotAndInsertRows(Path data) throws Exception {
+        Path snapshot = data.resolveSibling("snapshot");
+        Shell shell = new Shell(Map.of("DATA", data.toString(), "SNAPSHOT", snapshot.toString()));
+        execute("DROP TABLE IF EXISTS public.rolled_back; CREATE TABLE public.rolled_back (id int)");
+        execute("CHECKPOINT");
+        // Status 1 means that a file changed while it was read, which is expected of a running server.
+        shell.run("mkdir -m 700 \"$SNAPSHOT\"; { tar -C \"$DATA\" --exclude postmaster.pid -c . || [ $? = 1 ]; }"
+                + " | tar -C \"$SNAPSHOT\" -x");
+        execute("SET synchronous_commit = remote_apply; INSERT INTO public.rolled_back SELECT generate_series(1, 100)");
+        awaitRowsOnEveryNode();
+        return shell;
     }
 
     private void awaitRowsOnEveryNode() {

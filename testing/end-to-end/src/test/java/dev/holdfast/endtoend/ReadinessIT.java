@@ -100,6 +100,25 @@ class ReadinessIT {
     }
 
     @Test
+    void stopsRolloutOfMisspelledSessionLibraryAtTheFirstStandby() throws Exception {
+        awaitReady();
+        declare("{\"parameters\": {\"session_preload_libraries\": \"auto_explian\"}}");
+        awaitCondition("PARAMETERS_REJECTED");
+
+        JsonNode status = quickstart.control().get(DatabaseControl.CLUSTER + "/parameters");
+        assertThat(status.path("rollout").path("stage").asString()).isEqualTo("STOPPED");
+        assertThat(status.path("rollout").path("detail").asString())
+                .startsWith(standbys().getFirst());
+        for (WriteTraffic.Server server : quickstart.database().servers().values()) {
+            assertThat(at(server.address()).query("SHOW session_preload_libraries"))
+                    .isEmpty();
+        }
+
+        declare("{\"parameters\": {\"session_preload_libraries\": null}}");
+        awaitReady();
+    }
+
+    @Test
     void failsOverAndDegradesBesideDelayedStandby() throws Exception {
         String formerPrimary = database.primaryNode();
         String delayed = standbys().getLast();
