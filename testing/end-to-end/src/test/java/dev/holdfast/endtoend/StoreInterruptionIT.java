@@ -64,7 +64,7 @@ class StoreInterruptionIT {
             try {
                 for (int round = 0; round < MINIMUM_ROUNDS || interruptions.get() < MINIMUM_INTERRUPTIONS; round++) {
                     assertThat(interrupter).isNotDone();
-                    changeAdminState(control, "drain", "DRAINED");
+                    changeAdminState(control, "drain", "DRAINING");
                     changeAdminState(control, "enable", "ENABLED");
                 }
                 switchOver(quickstart);
