@@ -190,6 +190,18 @@ final class FakeClusters {
                 Optional.empty());
     }
 
+    /** Sets the timeouts for fencing, promotion and verification, which are 1 s by default. */
+    void setPhaseTimeouts(ClusterId cluster, Duration timeout) {
+        FailoverPolicy.Timing base = POLICY.timing();
+        FailoverPolicy policy = POLICY.withTiming(new FailoverPolicy.Timing(
+                base.freshness(), timeout, timeout, timeout, base.recover(), base.lease(), base.leaseMargin()));
+        declare(
+                cluster,
+                Redundancy.ACTIVE_PASSIVE,
+                Optional.of(new PostgresSettings(policy, PostgresSettings.Listeners.NONE)),
+                Optional.empty());
+    }
+
     /** Sets the consistency checks that run after a failover. */
     void declareChecks(ClusterId cluster, List<ConsistencyCheck> checks) {
         FailoverPolicy policy = new FailoverPolicy(

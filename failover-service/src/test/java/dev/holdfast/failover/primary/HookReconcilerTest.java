@@ -104,10 +104,11 @@ class HookReconcilerTest {
     void switchoverStopsPrimaryOnlyAfterBeforeHooksRespond() throws InterruptedException {
         CountDownLatch hookCalled = new CountDownLatch(1);
         CountDownLatch mayRespond = new CountDownLatch(1);
-        // The test withholds the response while it inspects the cluster, which must not time the hook out.
+        // The test withholds the response while it inspects the cluster, which must time out neither hook nor phase.
+        clusters.setPhaseTimeouts(DB, Duration.ofMinutes(1));
         declare(
                 hook("ask", When.BEFORE, OnFailure.ABORT, Duration.ofSeconds(30)),
-                hook("tell", When.AFTER, OnFailure.CONTINUE));
+                hook("tell", When.AFTER, OnFailure.CONTINUE, Duration.ofSeconds(30)));
         startReplica();
         long epoch = clusters.epoch(DB);
         List<Boolean> fencedDuringHook = new ArrayList<>();
@@ -127,6 +128,8 @@ class HookReconcilerTest {
 
         switchOver();
         assertThat(hookCalled.await(10, TimeUnit.SECONDS)).isTrue();
+        // A slow machine can take this long, during which the switchover must keep waiting.
+        clusters.advanceClock(Duration.ofSeconds(5));
         assertThat(commands.explain(DB).next()).anyMatch(step -> step.contains("waiting for hooks: ask"));
         assertThat(commands.explain(DB).commands()).isEmpty();
         mayRespond.countDown();
