@@ -1673,6 +1673,9 @@ StandbyView:
 StatusView:
   tableRevision: Revision of this gateway's routing table.
   storeReachable: Whether the store is reachable. If not, this is the last known state.
+  observersSilentSince: >-
+    The last heartbeat of any observer, if that is more than 30 s ago. The health of all nodes is then `UNKNOWN`, and
+    routing uses the last verdicts.
   globalPause: Pause of automatic failover for all clusters. Absent unless paused.
   regions: Status of each region.
   clusters: Status of each cluster.

@@ -95,6 +95,14 @@ class DisplayTest {
     }
 
     @Test
+    void statusWarnsWhileNoObserverRuns() {
+        cli.on("GET /status", "{'observersSilentSince': '2026-01-01T10:00:00Z', 'regions': [], 'clusters': []}")
+                .on("GET /alerts?limit=10", 503, "{'title': 'Down'}");
+
+        assertThat(cli.run("status").out()).contains("no observer has run since 2026-01-01T10:00:00Z");
+    }
+
+    @Test
     void getReadsAllPagesInEachFormat() {
         cli.on("GET /regions?limit=1000", "{'items': [{'id': 'eu', 'zones': ['a', 'b'], 'nodes': 12}], 'next': 'e u'}")
                 .on("GET /regions?limit=1000&after=e%20u", "{'items': [{'id': 'us', 'displayName': 'USA'}]}");

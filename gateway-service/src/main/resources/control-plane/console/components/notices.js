@@ -26,6 +26,12 @@ export function systemNotices() {
         `The state store or the control services are unreachable. Routing continues with the last known state,
           which is shown here.`,
       ),
+    status.observersSilentSince &&
+      notice(
+        "danger",
+        `No observer has run since ${formatTime(status.observersSilentSince)}, so the health of nodes is unknown.
+          Routing uses the last verdicts. Start health-service.`,
+      ),
     status.storeReachable &&
       firingAlerts().error &&
       notice("warning", "health-service does not respond, so alerts are unknown and the health of nodes may be outdated."),

@@ -2,6 +2,8 @@ package dev.holdfast.api;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,8 +14,14 @@ import java.util.Set;
  *     the poll arrived, so a lower revision than the gateway's means that the store was rolled back
  * @param state the new state; in a delta, it has only the clusters that changed
  * @param deleted the clusters that were deleted; empty in a snapshot
+ * @param observersSilentSince the last heartbeat of any observer, if none is known to run. It does not affect routing
  */
-public record RoutingUpdate(String stream, boolean snapshot, ClusterState state, Set<ClusterId> deleted) {
+public record RoutingUpdate(
+        String stream,
+        boolean snapshot,
+        ClusterState state,
+        Set<ClusterId> deleted,
+        Optional<Instant> observersSilentSince) {
 
     /** The path of the feed on every control service. */
     public static final String PATH = "/api/v1/routing-feed";

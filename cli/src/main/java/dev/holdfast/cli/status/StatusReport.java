@@ -21,6 +21,10 @@ final class StatusReport {
         if (!status.path("storeReachable").asBoolean(true)) {
             sections.add("Warning: the store is unreachable, so this is the gateway's last known state.");
         }
+        if (status.hasNonNull("observersSilentSince")) {
+            sections.add("Warning: no observer has run since " + text(status, "observersSilentSince")
+                    + ", so the health of nodes is unknown. Routing uses the last verdicts. Start health-service.");
+        }
         if (!status.has("alerts")) {
             sections.add("Warning: health-service does not respond, so alerts are unknown and the health of nodes may"
                     + " be outdated.");

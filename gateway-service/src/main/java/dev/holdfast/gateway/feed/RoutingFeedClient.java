@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,11 +49,13 @@ public final class RoutingFeedClient implements AutoCloseable {
     private final List<Consumer<ClusterState>> listeners = new CopyOnWriteArrayList<>();
     private final Set<URI> connected = ConcurrentHashMap.newKeySet();
     private volatile ClusterState state;
+    private volatile Optional<Instant> observersSilentSince = Optional.empty();
 
     // Guarded by this.
     private final FeedState feed;
     private final Set<URI> claimed = new HashSet<>();
     private final Map<URI, Failure> failures = new HashMap<>();
+    private final Map<URI, Instant> reportedSilence = new HashMap<>();
     private volatile boolean closed;
 
     private record Failure(long atNanos, String reason, boolean readTimedOut) {}
@@ -97,6 +100,11 @@ public final class RoutingFeedClient implements AutoCloseable {
     /** Returns whether the gateway is following a replica that reaches the store. */
     public boolean isConnected() {
         return !connected.isEmpty();
+    }
+
+    /** Returns the last heartbeat of any observer, if a replica last reported that none is running. */
+    public Optional<Instant> observersSilentSince() {
+        return observersSilentSince;
     }
 
     /** Stops polling. No listener is called after this method returns. */
@@ -174,6 +182,9 @@ public final class RoutingFeedClient implements AutoCloseable {
             return;
         }
         feed.accept(source, update, appliedAtPoll).ifPresent(this::publish);
+        // The replicas notice a change at different times, so following the latest response would flap.
+        reportedSilence.compute(source, (_, _) -> update.observersSilentSince().orElse(null));
+        observersSilentSince = reportedSilence.values().stream().max(Comparator.naturalOrder());
         failures.remove(source);
         if (connected.add(source)) {
             log.info(
@@ -200,6 +211,7 @@ public final class RoutingFeedClient implements AutoCloseable {
     private synchronized void release(URI source, Exception cause) {
         claimed.remove(source);
         connected.remove(source);
+        reportedSilence.remove(source);
         feed.forget(source);
         // The JSON parser wraps a timeout that occurs within the body.
         boolean readTimedOut =

@@ -37,11 +37,11 @@ class FeedStateTest {
     }
 
     private static RoutingUpdate snapshot(ClusterState state) {
-        return new RoutingUpdate("stream", true, state, Set.of());
+        return new RoutingUpdate("stream", true, state, Set.of(), Optional.empty());
     }
 
     private static RoutingUpdate delta(ClusterState changed) {
-        return new RoutingUpdate("stream", false, changed, Set.of());
+        return new RoutingUpdate("stream", false, changed, Set.of(), Optional.empty());
     }
 
     @Test
@@ -53,7 +53,7 @@ class FeedStateTest {
         assertThat(feed.accept(A, delta(state(11, "blog")), CURRENT)).isEmpty();
         assertThat(feed.accept(
                         A,
-                        new RoutingUpdate("stream", false, state(12), Set.of(new ClusterId("shop"))),
+                        new RoutingUpdate("stream", false, state(12), Set.of(new ClusterId("shop")), Optional.empty()),
                         state(11, "shop", "blog")))
                 .contains(state(12, "blog"));
     }

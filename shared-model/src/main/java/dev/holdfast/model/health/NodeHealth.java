@@ -55,6 +55,14 @@ public record NodeHealth(
         return decided.filter(HealthStatus.HEALTHY::equals).isPresent();
     }
 
+    /** Returns the verdict to show while no observer runs: UNKNOWN, with the decision that routing still uses. */
+    public NodeHealth unobservedSince(Instant lastHeartbeat) {
+        return with().status(HealthStatus.UNKNOWN)
+                .since(lastHeartbeat)
+                .reason("no observer is running; the last decision is retained")
+                .build();
+    }
+
     /** Returns the status name, or DEGRADED if the node is healthy and degraded. */
     public String displayStatus() {
         return status == HealthStatus.HEALTHY && degraded ? "DEGRADED" : status.name();

@@ -170,6 +170,15 @@ class ConsolePagesIT {
 
     @Test
     @Tag("system")
+    void warnsWhileNoObserverRuns() throws IOException {
+        control.publishStatus(FakeStatus.of(
+                "\"observersSilentSince\": \"2026-01-01T10:00:00Z\",", FakeStatus.application("shop", 2, "")));
+
+        assertThat(tab.main()).containsText("so the health of nodes is unknown. Routing uses the last verdicts.");
+    }
+
+    @Test
+    @Tag("system")
     void showsBlockedFailoverWithRemedyAndActions() throws IOException {
         control.publishStatus(FakeStatus.of(
                 "\"globalPause\": {\"by\": \"eve\", \"reason\": \"storm\", \"since\": \"2026-01-01T10:00:00Z\"},",

@@ -33,6 +33,7 @@ public class StatusConfiguration {
                 feed.state(),
                 role::routesViaRegionalGateways,
                 feed.isConnected(),
+                feed.observersSilentSince(),
                 activity.tableRevision(),
                 activity::nodeView,
                 registry::isInPanic);

@@ -19,6 +19,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.ClusterTraffic;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ final class StatusProjection {
      * Builds the status view.
      *
      * @param viaRegionalGateways tests whether this gateway reaches a cluster's nodes only through regional gateways
+     * @param observersSilentSince if present, all verdicts are shown as UNKNOWN
      * @param activity returns the routing state of a node
      * @param inPanic tests whether a cluster is in panic mode on this gateway
      */
@@ -41,13 +43,19 @@ final class StatusProjection {
             ClusterState state,
             Predicate<Cluster> viaRegionalGateways,
             boolean storeReachable,
+            Optional<Instant> observersSilentSince,
             Revision tableRevision,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         List<ClusterStatus> clusters = state.clusters().values().stream()
                 .sorted(Comparator.comparing(snapshot -> snapshot.cluster().id()))
-                .map(snapshot ->
-                        clusterStatus(state, snapshot, viaRegionalGateways.test(snapshot.cluster()), activity, inPanic))
+                .map(snapshot -> clusterStatus(
+                        state,
+                        snapshot,
+                        viaRegionalGateways.test(snapshot.cluster()),
+                        observersSilentSince,
+                        activity,
+                        inPanic))
                 .toList();
         List<NodeStatus> nodes =
                 clusters.stream().flatMap(cluster -> cluster.members().stream()).toList();
@@ -55,7 +63,8 @@ final class StatusProjection {
                 .sorted(Comparator.comparing(Region::id))
                 .map(region -> regionStatus(region, nodes, state.off()))
                 .toList();
-        return new StatusView(tableRevision, storeReachable, state.globalPause(), regions, clusters);
+        return new StatusView(
+                tableRevision, storeReachable, observersSilentSince, state.globalPause(), regions, clusters);
     }
 
     private static RegionStatus regionStatus(Region region, List<NodeStatus> all, DisabledRegions regions) {
@@ -75,6 +84,7 @@ final class StatusProjection {
             ClusterState state,
             ClusterSnapshot snapshot,
             boolean viaRegionalGateways,
+            Optional<Instant> observersSilentSince,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         ClusterId id = snapshot.cluster().id();
@@ -85,7 +95,11 @@ final class StatusProjection {
                     boolean takesTraffic = viaRegionalGateways
                             ? snapshot.takesTraffic(node)
                             : isRoutedTo(node, snapshot, routing, panic);
-                    return nodeStatus(node, snapshot, routing, takesTraffic);
+                    Optional<NodeHealth> health = snapshot.healthOf(node.id())
+                            .map(verdict -> observersSilentSince
+                                    .map(verdict::unobservedSince)
+                                    .orElse(verdict));
+                    return nodeStatus(node, snapshot, health, routing, takesTraffic);
                 })
                 .toList();
         return new ClusterStatus(
@@ -114,8 +128,11 @@ final class StatusProjection {
     }
 
     private static NodeStatus nodeStatus(
-            Node node, ClusterSnapshot snapshot, GatewayNodeView routing, boolean takesTraffic) {
-        Optional<NodeHealth> health = snapshot.healthOf(node.id());
+            Node node,
+            ClusterSnapshot snapshot,
+            Optional<NodeHealth> health,
+            GatewayNodeView routing,
+            boolean takesTraffic) {
         return new NodeStatus(
                 node.id(),
                 node.region(),

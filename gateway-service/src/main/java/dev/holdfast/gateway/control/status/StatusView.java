@@ -22,11 +22,14 @@ import java.util.Optional;
  *
  * @param tableRevision the revision of the current routing table
  * @param storeReachable whether a control service that reaches the store responds; if not, this is the last known state
+ * @param observersSilentSince the last heartbeat of any observer, if none is running. All nodes are then UNKNOWN, and
+ *     routing uses the last verdicts
  * @param globalPause if present, automatic failover is paused for all clusters
  */
 public record StatusView(
         Revision tableRevision,
         boolean storeReachable,
+        Optional<Instant> observersSilentSince,
         Optional<ClusterPrimary.Pause> globalPause,
         List<RegionStatus> regions,
         List<ClusterStatus> clusters) {
@@ -41,6 +44,7 @@ public record StatusView(
         return new StatusView(
                 tableRevision,
                 storeReachable,
+                observersSilentSince,
                 globalPause,
                 regions,
                 clusters.stream()

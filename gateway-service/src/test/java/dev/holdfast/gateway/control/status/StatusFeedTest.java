@@ -26,7 +26,13 @@ class StatusFeedTest {
         return new StatusFeed(
                 () -> {
                     polls.incrementAndGet();
-                    return new StatusView(new Revision(revision.get()), true, Optional.empty(), List.of(), List.of());
+                    return new StatusView(
+                            new Revision(revision.get()),
+                            true,
+                            Optional.empty(),
+                            Optional.empty(),
+                            List.of(),
+                            List.of());
                 },
                 HoldfastJson.jsonMapper(),
                 Mono.never());

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.gateway.control.ControlPlaneFixture;
 import dev.holdfast.gateway.control.FakeNodeActivity;
+import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
@@ -23,7 +24,9 @@ import reactor.test.StepVerifier;
 
 class StatusTest {
 
-    private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(InstantSource.system());
+    private volatile Duration clockOffset = Duration.ZERO;
+    private final InMemoryClusterStateStore store =
+            new InMemoryClusterStateStore(() -> InstantSource.system().instant().plus(clockOffset));
     private final FakeNodeActivity activity = new FakeNodeActivity();
     private ControlPlaneFixture plane;
     private WebTestClient client;
@@ -116,6 +119,22 @@ class StatusTest {
                 .exchange()
                 .expectStatus()
                 .isNotFound();
+    }
+
+    @Test
+    void healthIsUnknownWhileNoObserverRuns() {
+        activity.setNodeState("node-1", true, 0, Optional.empty());
+        store.heartbeat(new ObserverId("health-1"), "eu/a", 1);
+        clockOffset = Duration.ofMinutes(1);
+        // A new gateway starts from a snapshot, for which the heartbeats are read at once.
+        plane.close();
+        plane = ControlPlaneFixture.start(store, activity);
+        client = plane.clientWithScope("read");
+
+        await().untilAsserted(() -> assertThat(status())
+                .contains("\"observersSilentSince\":\"", "\"healthy\":0", "no observer is running")
+                .contains("\"takesTraffic\":true", "\"down\":false")
+                .doesNotContain("\"HEALTHY\""));
     }
 
     @Test

@@ -10,7 +10,6 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves snapshots and deltas of the routing state from a {@link ClusterStateReplica} without a batch delay. A delta
- * needs no store transaction, and a snapshot needs one that reads the revision. Thread-safe. See ADR 40.
+ * waits for no store transaction, and a snapshot needs one that reads the revision. Thread-safe. See ADR 40.
  */
 public final class RoutingFeed implements AutoCloseable {
 
@@ -44,6 +43,7 @@ public final class RoutingFeed implements AutoCloseable {
     private final Supplier<String> streamIds;
     private final LongSupplier nanoClock;
     private final boolean ownsReplica;
+    private final ObserverHeartbeats heartbeats;
 
     /** The states of the current stream that gateways have received. */
     private final NavigableMap<Revision, ClusterState> served = new TreeMap<>();
@@ -67,6 +67,7 @@ public final class RoutingFeed implements AutoCloseable {
         this.store = store;
         this.streamIds = streamIds;
         this.nanoClock = nanoClock;
+        this.heartbeats = new ObserverHeartbeats(store, nanoClock);
         this.ownsReplica = shared.isEmpty();
         this.stream = streamIds.get();
         this.replica = shared.orElse(null);
@@ -111,6 +112,7 @@ public final class RoutingFeed implements AutoCloseable {
         if (base == null || !poll.stream().equals(stream)) {
             return null;
         }
+        heartbeats.refreshIfDue();
         await(() -> !source.state().equals(base), deadline, RoutingPoll.HOLD);
         ClusterState current = serve(source);
         return poll.stream().equals(stream) ? update(base, current, false) : null;
@@ -119,7 +121,10 @@ public final class RoutingFeed implements AutoCloseable {
     /** Gateways accept a snapshot even if its revision is lower than theirs, so it must not be stale. */
     private RoutingUpdate snapshot(ClusterStateReplica source) throws InterruptedException {
         Revision before = source.state().revision();
-        Revision stored = store.read(StateView::revision);
+        Revision stored = store.read(view -> {
+            heartbeats.read(view);
+            return view.revision();
+        });
         long deadline = nanoClock.getAsLong() + RoutingPoll.HOLD.toNanos();
         BooleanSupplier caughtUp = () -> !stored.isAfter(source.state().revision());
         synchronized (this) {
@@ -162,7 +167,7 @@ public final class RoutingFeed implements AutoCloseable {
         });
         Set<ClusterId> deleted = new HashSet<>(base.clusters().keySet());
         deleted.removeAll(current.clusters().keySet());
-        return new RoutingUpdate(stream, snapshot, current.withClusters(changed), deleted);
+        return new RoutingUpdate(stream, snapshot, current.withClusters(changed), deleted, heartbeats.allSilentSince());
     }
 
     private static void requireConnected(ClusterStateReplica source) {

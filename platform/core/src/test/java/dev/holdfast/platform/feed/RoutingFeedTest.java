@@ -10,6 +10,7 @@ import dev.holdfast.api.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -32,6 +33,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,10 +72,14 @@ class RoutingFeedTest {
         private final AtomicLong restores = new AtomicLong();
         private volatile InMemoryClusterStateStore current = new InMemoryClusterStateStore(InstantSource.system());
         private volatile boolean silent;
+        private volatile boolean readsFail;
 
         @Override
         public <T> T read(Function<? super StateView, ? extends T> query) {
             reads.incrementAndGet();
+            if (readsFail) {
+                throw new StoreUnavailableException("the table is locked", new IllegalStateException());
+            }
             return current.read(query);
         }
 
@@ -172,8 +178,25 @@ class RoutingFeedTest {
 
         assertThat(unchanged)
                 .isEqualTo(new RoutingUpdate(
-                        snapshot.stream(), false, snapshot.state().withClusters(Map.of()), Set.of()));
+                        snapshot.stream(), false, snapshot.state().withClusters(Map.of()), Set.of(), Optional.empty()));
         assertThat(store.reads).hasValue(reads);
+    }
+
+    @Test
+    void reportsObserversAsSilentUnlessItHasReadARecentHeartbeat() {
+        store.current.heartbeat(new ObserverId("health-1"), "eu/a", 1);
+        RoutingUpdate snapshot = snapshot();
+        assertThat(snapshot.observersSilentSince()).isEmpty();
+
+        store.readsFail = true;
+        skippedNanos.addAndGet(Duration.ofMinutes(1).toNanos());
+        await().until(() -> feed.poll(after(snapshot)).observersSilentSince().isPresent());
+
+        store.readsFail = false;
+        await().until(() -> {
+            skippedNanos.addAndGet(ObserverHeartbeats.REFRESH_INTERVAL.toNanos());
+            return feed.poll(after(snapshot)).observersSilentSince().isEmpty();
+        });
     }
 
     @Test
