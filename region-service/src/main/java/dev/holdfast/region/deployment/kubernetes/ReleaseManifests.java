@@ -203,9 +203,10 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             first.withResources(mergeResources(
                     Optional.ofNullable(first.buildResources()).orElseGet(ResourceRequirements::new),
                     spec.application().resourcesIn(pods.region())));
-            if (!first.hasLifecycle() && drain > 0) {
+            boolean hasPreStop = first.hasLifecycle() && first.buildLifecycle().getPreStop() != null;
+            if (!hasPreStop && drain > 0) {
                 // Gateways learn of the termination immediately; the delay lets in-flight requests finish.
-                first.withNewLifecycle()
+                first.editOrNewLifecycle()
                         .withNewPreStop()
                         .withNewSleep(drain)
                         .endPreStop()

@@ -13,9 +13,12 @@ import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.RolloutPlan;
+import io.fabric8.kubernetes.api.model.Lifecycle;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -57,8 +60,47 @@ class KubernetesDeployerTest {
         createDeployment("running", labels);
         // Applying fails because an unmanaged object has the name of the release.
         createDeployment(pods.name(), Map.of());
+
+        try (KubernetesDeployer deployer = new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0)) {
+            deployer.submit(List.of(new DesiredPods(pods, Optional.of(spec()))), () -> true);
+
+            assertThat(deployer.observedPods(SHOP))
+                    .isEqualTo(Map.of(EU, Map.of(1L, new ObservedPods(true, 7, Set.of()))));
+        }
+    }
+
+    @Test
+    void delaysTerminationOfAChartThatHasOnlyAPostStartHook() {
+        PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
+        Deployment chart = Serialization.unmarshal("""
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: shop}
+                spec:
+                  template:
+                    spec:
+                      containers:
+                        - {name: shop, ports: [{containerPort: 8080}], lifecycle: {postStart: {exec: {command: [warm]}}}}
+                """, Deployment.class);
+
+        Deployment deployment =
+                ReleaseManifests.of(pods, spec(), List.of(chart)).deployment();
+
+        Lifecycle hooks = deployment
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .getLifecycle();
+        assertThat(hooks.getPostStart()).isNotNull();
+        assertThat(hooks.getPreStop().getSleep().getSeconds())
+                .isEqualTo(ClusterSettings.DEFAULT.drainTimeout().toSeconds());
+    }
+
+    private static DesiredPods.Spec spec() {
         Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
-        DesiredPods.Spec spec = new DesiredPods.Spec(
+        return new DesiredPods.Spec(
                 new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container), Optional.empty()),
                 new ApplicationSettings(
                         Map.of(
@@ -68,13 +110,6 @@ class KubernetesDeployerTest {
                         Duration.ofSeconds(5)),
                 ClusterSettings.DEFAULT,
                 Optional.empty());
-
-        try (KubernetesDeployer deployer = new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0)) {
-            deployer.submit(List.of(new DesiredPods(pods, Optional.of(spec))), () -> true);
-
-            assertThat(deployer.observedPods(SHOP))
-                    .isEqualTo(Map.of(EU, Map.of(1L, new ObservedPods(true, 7, Set.of()))));
-        }
     }
 
     private void createDeployment(String name, Map<String, String> labels) {
