@@ -4,6 +4,7 @@
 //   label, subject   the button's text, and the name of the resource
 //   description      what will happen
 //   path, method     the request; the method defaults to POST
+//   query(values)    the query parameters, as an object
 //   headers          additional request headers
 //   fields           inputs, see fields.js
 //   body(values)     the request body; defaults to the values of the fields
@@ -68,6 +69,11 @@ function requestBody({ action, values }, dryRun) {
   return action.fields.length > 0 ? entered : undefined;
 }
 
+function requestTarget({ action, values }, dryRun) {
+  const query = new URLSearchParams({ ...action.query?.(values), ...(dryRun && { dryRun }) }).toString();
+  return query ? `${action.path}${action.path.includes("?") ? "&" : "?"}${query}` : action.path;
+}
+
 function scheduleDryRun(state, delay) {
   const dryRun = { pending: true };
   clearTimeout(state.timer);
@@ -77,10 +83,10 @@ function scheduleDryRun(state, delay) {
 
 /** A response to an earlier dry run changes only its own `dryRun`, which is no longer shown. */
 async function runDryRun(state, dryRun) {
-  const { method, path, headers, preview } = state.action;
+  const { method, headers, preview } = state.action;
   try {
     const body = requestBody(state, true);
-    const result = await request(method, `${path}${path.includes("?") ? "&" : "?"}dryRun=true`, { body, headers });
+    const result = await request(method, requestTarget(state, true), { body, headers });
     Object.assign(dryRun, { preview: preview?.(result, body), passed: true });
   } catch (error) {
     dryRun.error = error instanceof Problem ? error.message : `Could not perform the dry run: ${error.message}.`;
@@ -90,7 +96,7 @@ async function runDryRun(state, dryRun) {
 }
 
 async function submit(state) {
-  const { method, path, headers, next } = state.action;
+  const { method, headers, next } = state.action;
   // A retry after an unknown outcome repeats the key and the body, so that the request takes effect only once.
   const values = JSON.stringify(state.values);
   if (state.attempt?.values !== values) {
@@ -103,7 +109,7 @@ async function submit(state) {
   Object.assign(state, { submitting: true, error: "" });
   requestRender();
   try {
-    const result = await request(method, path, state.attempt);
+    const result = await request(method, requestTarget(state, false), state.attempt);
     if (state === current) {
       closeDialog();
       if (next) {

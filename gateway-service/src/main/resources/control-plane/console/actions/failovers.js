@@ -11,7 +11,7 @@ export function primaryActions(cluster) {
     ...more,
   });
   return [
-    action("Switch over", "switchover", describeSwitchover(cluster), promotion(cluster)),
+    action("Switch over", "switchover", describeSwitchover(cluster), switchover(cluster)),
     action("Fail over", "failover", describeFailover(cluster), { ...promotion(cluster), destructive: true }),
     primary.paused
       ? action("Resume failover", "failover/resume", `If the primary of ${id} fails, it is replaced automatically.`, {
@@ -63,6 +63,35 @@ function promotion({ members, primary }) {
     body: (values) => ({ ...values, epoch: primary.epoch }),
     preview: ({ epoch, warnings = [] }) =>
       [epoch > primary.epoch ? `Epoch ${epoch} would start immediately.` : "", ...warnings].join(" "),
+  };
+}
+
+/** Only a PostgreSQL cluster has failover slots, which a forced switchover may lose. */
+function switchover(cluster) {
+  const base = promotion(cluster);
+  if (!cluster.primary.guaranteed) {
+    return base;
+  }
+  const [target] = base.fields;
+  return {
+    ...base,
+    fields: [
+      target,
+      {
+        name: "force",
+        label: "If failover slots would be lost",
+        help: "The consumers of a lost slot miss changes. Forcing requires the admin scope.",
+        options: [
+          ["", "Reject the switchover"],
+          ["true", "Force the switchover"],
+        ],
+        affectsDryRun: true,
+      },
+      { ...OPTIONAL_REASON, when: ({ force }) => !force },
+      { ...REQUIRED_REASON, when: ({ force }) => Boolean(force) },
+    ],
+    query: ({ force }) => (force ? { force } : {}),
+    body: ({ target, reason }) => base.body({ target, reason }),
   };
 }
 

@@ -10,6 +10,7 @@ import dev.holdfast.failover.drplan.decision.RunSnapshot;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.maintenance.PrimaryRequests;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.operation.Operation;
 import java.util.Map;
@@ -54,9 +55,19 @@ public record PlanActions(
                 .submit(promote.cluster(), promote.request())
                 .map(rejection -> switch (rejection.code()) {
                     case OPERATION_IN_PROGRESS, STALE_EPOCH -> CallResult.pending(rejection + ".");
+                    case SLOTS_NOT_SYNCHRONIZED -> CallResult.pending(rejection + ". " + describeOverride(promote));
                     default -> CallResult.failed(rejection + ".");
                 })
                 .orElseGet(() -> CallResult.succeeded("The request was accepted."));
+    }
+
+    /** A plan never gives up slots by itself, because their consumers would miss changes. */
+    private static String describeOverride(PlanAction.Promote promote) {
+        String target = promote.request() instanceof OperatorRequest.Switchover switchover
+                ? switchover.target().map(node -> " --to " + node).orElse("")
+                : "";
+        return "The step retries until its timeout, and continues after `holdfast switchover %s%s --force --reason TEXT`."
+                .formatted(promote.cluster(), target);
     }
 
     private CallResult callHttp(Operation operation, PlanRun run, DrStep step) {

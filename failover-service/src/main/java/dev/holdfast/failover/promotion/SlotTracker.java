@@ -130,13 +130,14 @@ record SlotTracker(FailoverConditions conditions) {
     Optional<Rejection> switchoverRejection(List<NodeId> candidates) {
         return candidates.stream().anyMatch(node -> coverage(node) == Coverage.COMPLETE)
                 ? Optional.empty()
-                : Optional.of(new Rejection(
-                        Rejection.Code.SLOTS_NOT_SYNCHRONIZED,
-                        candidates.stream()
-                                        .map(node -> describeLack(node, "failover slots", missingSlots(node)))
-                                        .collect(Collectors.joining("; "))
-                                + ". A standby synchronizes a slot only if sync_replication_slots is on and the slot's"
-                                + " consumer has caught up. Retry then, or with force=true and a reason"));
+                : Optional.of(
+                        new Rejection(
+                                Rejection.Code.SLOTS_NOT_SYNCHRONIZED,
+                                candidates.stream()
+                                                .map(node -> describeLack(node, "failover slots", missingSlots(node)))
+                                                .collect(Collectors.joining("; "))
+                                        + ". A standby synchronizes a slot only if sync_replication_slots is on and the slot's"
+                                        + " consumer has caught up. Wait for that, or give up the slots with a forced switchover (force=true and a reason)"));
     }
 
     /** Returns a condition for each kind of slot that the promotion of one of these candidates would lose. */

@@ -15,11 +15,14 @@ import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.traffic.Limits;
@@ -159,6 +162,22 @@ class DrPlanExecutionTest extends DrPlanTestBase {
     }
 
     @Test
+    void switchoverWaitsForFailoverSlotsUntilOperatorForcesIt() {
+        rejection = Optional.of(new Rejection(Rejection.Code.SLOTS_NOT_SYNCHRONIZED, "db-b lacks slot cdc"));
+        OperationId id = execute(declareSteps("- {id: promote, switchover: {cluster: db, target: db-b}}"));
+
+        runUntil(() -> step(id, "promote").detail().contains("db-b lacks slot cdc"));
+        assertThat(step(id, "promote").state()).isEqualTo(StepState.RUNNING);
+        assertThat(step(id, "promote").detail()).contains("holdfast switchover db --to db-b --force");
+
+        Optional<NodeId> target = Optional.of(new NodeId("db-b"));
+        clusters.request(db, epoch -> new OperatorRequest.Switchover(epoch, "bob", target, "forced"));
+
+        assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(messages(EventType.FAILOVER_STARTED)).hasSize(1);
+    }
+
+    @Test
     void failsWithoutPromotionIfRegionHasNoStandby() {
         Operation ended = finish(execute(declareSteps("- {id: promote, switchover: {cluster: db, region: us}}")));
 
@@ -194,6 +213,7 @@ class DrPlanExecutionTest extends DrPlanTestBase {
         int reads = region.evacuationReads.get();
         runUntil(() -> region.evacuationReads.get() > reads + 2);
         assertThat(step(id, "leave").state()).isEqualTo(StepState.RUNNING);
+        assertThat(step(id, "leave").detail()).contains("Evacuation eu-1 is EVACUATED");
         region.remainingPrimaries = List.of();
         completeChild();
 

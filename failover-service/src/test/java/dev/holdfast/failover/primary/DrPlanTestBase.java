@@ -48,6 +48,7 @@ import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
@@ -111,6 +112,9 @@ abstract class DrPlanTestBase {
     @Nullable
     GatewayTrafficView traffic = traffic(0, 0);
 
+    /** If present, the response to every switchover and failover of a plan. */
+    Optional<Rejection> rejection = Optional.empty();
+
     /** Runs the calls of the engine. */
     Executor executor = Runnable::run;
 
@@ -127,7 +131,7 @@ abstract class DrPlanTestBase {
                             Duration.ofSeconds(5),
                             new Credentials(() -> Optional.of("service-token"), Optional.empty()))
                     .replicatedClient(RegionServiceApi.class, () -> List.of(region.address()), Duration.ofSeconds(10)),
-            failovers::submit,
+            (cluster, request) -> this.rejection.or(() -> failovers.submit(cluster, request)),
             clusters.web);
     final ReadinessAssessor assessor = new ReadinessAssessor(store, failovers, _ -> backups, actions.regionService());
 

@@ -131,7 +131,7 @@ final class EvacuationService {
         change.record(JournalEntry.of(EventType.EVACUATION_STARTED, caller, message)
                 .about(region)
                 .with(eventDetails(started)));
-        return acceptedResponse(change.put(RegionResources.EVACUATION, started));
+        return acceptedResponse(change, change.put(RegionResources.EVACUATION, started));
     }
 
     private static void rejectConcurrentEvacuation(Evacuation running) {
@@ -176,7 +176,7 @@ final class EvacuationService {
                         "Evacuation %s is in phase %s, which does not allow the %s action."
                                 .formatted(id, evacuation.phase(), verb)));
         if (next.equals(evacuation)) {
-            return acceptedResponse(evacuation);
+            return acceptedResponse(change, evacuation);
         }
         if (action == EvacuationCommand.ABORT && evacuation.movedPercent() > 0) {
             RoutingControlService.set(change, evacuation.region(), ControlSetting.on(FULL_SHARE), caller, why)
@@ -184,14 +184,14 @@ final class EvacuationService {
                         throw new ProblemException(ProblemCode.SAFETY_RULE_VIOLATED, violation);
                     });
         }
-        return acceptedResponse(saveAndJournal(change, next, caller, why));
+        return acceptedResponse(change, saveAndJournal(change, next, caller, why));
     }
 
     /** Returns 202 Accepted with a {@code Location} header at which the client can track progress. */
-    private static ResponseEntity<?> acceptedResponse(Evacuation evacuation) {
+    private static ResponseEntity<?> acceptedResponse(StateView view, Evacuation evacuation) {
         return ResponseEntity.accepted()
                 .header("Location", "/api/v1/evacuations/" + evacuation.id())
                 .eTag(VersionTag.of(evacuation.version()))
-                .body(EvacuationView.of(evacuation));
+                .body(EvacuationView.of(view, evacuation));
     }
 }

@@ -3,6 +3,9 @@ package dev.holdfast.region.evacuation;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.evacuation.model.EvacuationId;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
@@ -10,6 +13,8 @@ import dev.holdfast.region.evacuation.model.EvacuationPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The API representation of an evacuation.
@@ -38,7 +43,9 @@ public record EvacuationView(
         Optional<Instant> endedAt,
         Revision version) {
 
-    public static EvacuationView of(Evacuation evacuation) {
+    private static final int MAX_REJECTIONS = 5;
+
+    public static EvacuationView of(StateView view, Evacuation evacuation) {
         List<ClusterId> remaining = evacuation.stuck().stream().sorted().toList();
         return new EvacuationView(
                 evacuation.id(),
@@ -47,8 +54,7 @@ public record EvacuationView(
                 evacuation.phase(),
                 evacuation.movedPercent(),
                 evacuation.paused(),
-                evacuation.status()
-                        + (remaining.isEmpty() ? "" : "; the primaries of " + remaining + " have not moved"),
+                evacuation.status() + describeRemaining(view, evacuation, remaining),
                 remaining,
                 evacuation.since(),
                 evacuation.healthySince(),
@@ -59,5 +65,33 @@ public record EvacuationView(
                 evacuation.startedAt(),
                 evacuation.endedAt(),
                 evacuation.version());
+    }
+
+    private static String describeRemaining(StateView view, Evacuation evacuation, List<ClusterId> remaining) {
+        if (remaining.isEmpty()) {
+            return "";
+        }
+        return "; the primaries of " + remaining + " have not moved. Each is retried while it has a healthy standby in"
+                + " another region, and can be moved with `holdfast switchover CLUSTER --to NODE`"
+                + remaining.stream()
+                        .limit(MAX_REJECTIONS)
+                        .flatMap(cluster -> lastRejection(view, cluster, evacuation.startedAt()).stream()
+                                .map(rejection -> ". Last rejection for " + cluster + ": " + rejection))
+                        .collect(Collectors.joining());
+    }
+
+    /** Reads the journal, in which failover-service records why it rejects a switchover or failover. */
+    private static Optional<String> lastRejection(StateView view, ClusterId cluster, Instant since) {
+        JournalFilter filter = new JournalFilter(
+                Set.of(EventType.FAILOVER_REJECTED),
+                Optional.empty(),
+                Optional.of(cluster),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(since),
+                Optional.empty());
+        return view.journal(filter, Optional.empty(), 1).stream()
+                .findFirst()
+                .map(event -> event.entry().message());
     }
 }

@@ -91,7 +91,7 @@ class EvacuationsController {
         List<EvacuationView> found = store.read(view -> RegionResources.evacuations(view).stream()
                 .filter(evacuation -> region.isEmpty() || region.get().equals(evacuation.region()))
                 .sorted(Comparator.comparing(Evacuation::id))
-                .map(EvacuationView::of)
+                .map(evacuation -> EvacuationView.of(view, evacuation))
                 .toList());
         return Pagination.page(found, evacuation -> evacuation.id().value(), after.map(EvacuationId::value), limit);
     }
@@ -99,7 +99,7 @@ class EvacuationsController {
     @GetMapping("/evacuations/{id}")
     @Operation(operationId = "getEvacuation", summary = "Get an evacuation")
     EvacuationView get(@PathVariable EvacuationId id, HttpServletResponse response) {
-        EvacuationView evacuation = store.read(view -> EvacuationView.of(EvacuationService.require(view, id)));
+        EvacuationView evacuation = store.read(view -> EvacuationView.of(view, EvacuationService.require(view, id)));
         return ResourceResponses.withEtag(response, evacuation.version(), evacuation);
     }
 

@@ -17,6 +17,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.routing.RoutingControlId;
@@ -370,6 +371,29 @@ class EvacuationReconcilerTest {
         assertThat(newest().id()).isEqualTo(started.id());
         assertThat(journal().stream().filter(EventType.ROUTING_CONTROL_CHANGED::equals))
                 .hasSize(4);
+    }
+
+    @Test
+    void statusSaysWhyAPrimaryHasNotMoved() {
+        recordRejection("an earlier request");
+        clock.advance(TICK);
+        Evacuation waiting = store.change(EvacuationReconcilerTest::evacuate).withStuckPrimary(SHOP);
+        assertThat(statusOf(waiting)).contains("holdfast switchover").doesNotContain("earlier");
+
+        recordRejection("NO_CANDIDATE: shop-2 is behind");
+        recordRejection("SLOTS_NOT_SYNCHRONIZED: shop-2 lacks slot cdc");
+
+        assertThat(statusOf(waiting))
+                .endsWith("Last rejection for shop: SLOTS_NOT_SYNCHRONIZED: shop-2 lacks slot cdc");
+    }
+
+    private void recordRejection(String message) {
+        store.change(change -> change.record(JournalEntry.of(EventType.FAILOVER_REJECTED, "region-service", message)
+                .about(SHOP)));
+    }
+
+    private String statusOf(Evacuation evacuation) {
+        return store.read(view -> EvacuationView.of(view, evacuation).status());
     }
 
     @Test

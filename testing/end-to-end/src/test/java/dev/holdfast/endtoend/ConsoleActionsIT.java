@@ -62,6 +62,28 @@ class ConsoleActionsIT {
     }
 
     @Test
+    void forcesSwitchoverThatLosesFailoverSlots() {
+        String forced = SWITCHOVER + "?force=true";
+        control.respondToWrite(SWITCHOVER + "?dryRun=true", 409, "{\"detail\": \"pg-2 lacks the slot cdc.\"}");
+        control.respondToWrite(forced + "&dryRun=true", 200, "{\"warnings\": [\"The slot cdc is lost.\"]}");
+        control.respondToWrite(forced, 202, "{}");
+        tab.open("clusters/orders");
+        tab.button("Switch over, orders").click();
+        assertThat(tab.dialog().getByRole(AriaRole.ALERT)).hasText("pg-2 lacks the slot cdc.");
+
+        page.getByLabel("If failover slots would be lost").selectOption("true");
+        assertThat(tab.dialog()).containsText("Dry run passed. The slot cdc is lost.");
+        assertThat(page.getByLabel("Reason")).hasAttribute("required", "");
+        page.getByLabel("Reason").fill("cdc is retired");
+        tab.button("Switch over").click();
+
+        assertThat(tab.dialog()).isHidden();
+        assertThat(writes(forced))
+                .extracting(RecordedRequest::body)
+                .containsExactly("{\"reason\":\"cdc is retired\",\"epoch\":3}");
+    }
+
+    @Test
     void keepsIdempotencyKeyOnlyWhileOutcomeIsUnknown() {
         control.accept(SWITCHOVER, "{\"epoch\": 4}");
         control.respondToWrite(SWITCHOVER, 409, "{\"detail\": \"pg-2 and pg-3 are unreachable.\"}");

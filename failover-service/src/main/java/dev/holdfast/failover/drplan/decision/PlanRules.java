@@ -60,6 +60,11 @@ public record PlanRules(RunSnapshot snapshot, Restores restores) implements Oper
         }
 
         @Override
+        public Optional<String> progress() {
+            return progressOf(PlanAction.Evacuate.class);
+        }
+
+        @Override
         public Optional<PlanCall> action() {
             return call(new PlanAction.Evacuate(declared.evacuation().orElseThrow()));
         }

@@ -160,6 +160,11 @@ public final class PromotionStep extends DeclaredStep {
         return failure(PlanAction.Promote.class).or(() -> skipIfStopping("Stopped before the primary was replaced."));
     }
 
+    @Override
+    public Optional<String> progress() {
+        return progressOf(PlanAction.Promote.class);
+    }
+
     private Optional<NodeId> bestStandbyInRegion(PrimaryRecord current) {
         StateView view = snapshot.view();
         return view.nodesOf(promotion.cluster()).stream()

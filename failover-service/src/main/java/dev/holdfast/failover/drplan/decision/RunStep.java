@@ -37,6 +37,14 @@ public abstract class RunStep implements StepHandler<PlanCall> {
                 .flatMap(CallResult::toStepResult);
     }
 
+    /** Returns the status of the step, with the reason why its action of the type is pending, if it is. */
+    protected final Optional<String> progressOf(Class<? extends StepAction> type) {
+        return result(type)
+                .map(result -> result.status() == CallResult.Status.PENDING
+                        ? runningDetail() + " " + result.detail()
+                        : runningDetail());
+    }
+
     protected final Optional<PlanCall> call(StepAction action) {
         return Optional.of(new PlanCall(step.id(), step.attempts(), action));
     }

@@ -150,7 +150,9 @@ public final class OperationDecider<A> {
         } else if (step.awaitingApproval() != handler.requiresApproval()) {
             run(step, handler);
         } else {
-            return false;
+            Optional<String> progress = handler.progress().filter(detail -> !detail.equals(step.detail()));
+            progress.ifPresent(detail -> run(step, handler, detail));
+            return progress.isPresent();
         }
         return true;
     }
@@ -203,7 +205,11 @@ public final class OperationDecider<A> {
     }
 
     private void run(OperationStep step, StepHandler<A> handler) {
-        OperationStep running = step.running(input.now(), handler.requiresApproval(), handler.runningDetail());
+        run(step, handler, handler.runningDetail());
+    }
+
+    private void run(OperationStep step, StepHandler<A> handler, String detail) {
+        OperationStep running = step.running(input.now(), handler.requiresApproval(), detail);
         graph.put(running);
         impliedEntry = impliedEntry.or(() -> Optional.of(entry(running, Map.of())));
     }

@@ -44,6 +44,14 @@ public interface StepHandler<A> {
         return "";
     }
 
+    /**
+     * Returns a status that replaces {@link #runningDetail} while the step waits, or empty to keep the current one. Each
+     * change is stored and journaled.
+     */
+    default Optional<String> progress() {
+        return Optional.empty();
+    }
+
     /** Returns why the pending step must be skipped, or empty if it applies. */
     default Optional<String> skipReason() {
         return Optional.empty();

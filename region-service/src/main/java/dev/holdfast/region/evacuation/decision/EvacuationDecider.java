@@ -145,7 +145,7 @@ public final class EvacuationDecider {
                     primaries.isEmpty()
                             ? "no primaries remain that can move to another region"
                             : ("the primaries of %s cannot switch over now and will be retried later; "
-                                            + "see GET /api/v1/clusters/ID/explain for the reason")
+                                            + "their FAILOVER_REJECTED events give the reason")
                                     .formatted(primaries),
                     now));
         }
