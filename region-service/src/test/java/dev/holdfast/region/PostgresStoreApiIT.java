@@ -21,6 +21,8 @@ import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.DocumentFuzzRunner;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -44,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -91,6 +95,40 @@ class PostgresStoreApiIT {
         await().atMost(Duration.ofSeconds(30))
                 .until(() ->
                         meters.get("holdfast.store.encryption.pending").gauge().value() == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cluster | GET    | clusters/shop            | {}
+            cluster | PATCH  | clusters/shop            | {}
+            cluster | DELETE | clusters/shop            | {}
+            node    | GET    | nodes/shop-1             | {}
+            node    | PUT    | nodes/shop-1/admin-state | {"adminState": "DRAINING"}
+            """)
+    void lostSessionIsUnavailableAndNotAbsent(
+            String table, String method, String path, String body, @Autowired DataSource dataSource) throws Exception {
+        assertThat(put("regions/eu", ApiTest.EU, null, null)).hasStatus(201);
+        assertThat(put("clusters/shop", ApiTest.SHOP, null, null)).hasStatus(201);
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                Connection locker = dataSource.getConnection();
+                Statement statement = locker.createStatement()) {
+            locker.setAutoCommit(false);
+            statement.execute("LOCK TABLE " + table);
+            Future<MvcTestResult> response = threads.submit(() -> mvc.method(HttpMethod.valueOf(method))
+                    .uri("/api/v1/" + path)
+                    .header("Authorization", "Bearer admin-token")
+                    .contentType(method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
+                    .content(body)
+                    .exchange());
+            await().pollInterval(Duration.ofMillis(10)).until(() -> {
+                statement.execute("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE NOT granted"
+                        + " AND pg_backend_pid() = ANY (pg_blocking_pids(pid))");
+                return response.isDone();
+            });
+            locker.rollback();
+
+            assertThat(response.get()).hasStatus(503).bodyText().contains("store-unavailable");
+        }
     }
 
     @Test

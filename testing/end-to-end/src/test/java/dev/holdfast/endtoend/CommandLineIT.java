@@ -1,6 +1,7 @@
 package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -97,6 +98,54 @@ class CommandLineIT {
                 .toString()
                 .replace("127.0.0.1:8081", URI.create(quickstart.node("node-1")).getAuthority())
                 .replace("127.0.0.1:8082", URI.create(quickstart.node("node-2")).getAuthority());
+    }
+
+    @Test
+    void emptiesAServingClusterOnlyByForceAndThenAlerts() throws Exception {
+        ControlApi control = quickstart.control();
+        String cluster = "/api/v1/clusters/retired";
+        String truncated = "kind: Cluster\nid: retired\n";
+        String withRoute = truncated + "routes: [{host: retired.example.com}]\n";
+        control.put(cluster, """
+                {"routes": [{"host": "retired.example.com"}], "check": {"path": "/health"},
+                 "nodes": [{"id": "retired-1", "region": "local", "zone": "a", "address": "%s"}]}""".formatted(URI.create(quickstart.node("node-1")).getAuthority()));
+        try {
+            await().atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> control.isInRotation("retired-1"));
+
+            // A generated client adds empty lists to a patch.
+            assertThatThrownBy(() -> control.patch(cluster, """
+                            {"balancing": {"policy": "LEAST_REQUEST"}, "routes": [], "nodes": []}""")).hasMessageContainingAll("409", "last-healthy-node");
+            assertThat(holdfast.run("apply -f - --dry-run", truncated, 3).err())
+                    .contains("retired-1", "retired.example.com/", "force");
+            assertThat(holdfast.run("delete cluster db --dry-run", "", 3).err())
+                    .contains("confirm", "ends failover", "db-1, db-2, db-3");
+            assertThat(curl("retired", "/")).contains("node-1");
+
+            control.put("/api/v1/alert-rules/CLUSTER_DOWN", "{\"pendingPeriod\": \"0s\"}");
+            assertThat(holdfast.run("apply -f - --force --reason retired", withRoute, 0)
+                            .out())
+                    .contains("removed nodes: retired-1");
+
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(curl("retired", "/")).startsWith("HTTP/1.1 503");
+                assertThat(control.get("/api/v1/gateway/traffic")
+                                .at("/unforwarded/retired")
+                                .asLong(0))
+                        .isPositive();
+                assertThat(control.get("/api/v1/alerts?rule=CLUSTER_DOWN").findValuesAsString("summary"))
+                        .contains("Cluster retired cannot serve requests; it has no nodes.");
+            });
+        } finally {
+            control.deleteConfirmed(cluster);
+            control.put("/api/v1/alert-rules/CLUSTER_DOWN", "{}");
+        }
+        // Other tests expect no alert.
+        await().atMost(TIMEOUT)
+                .until(() -> control.get("/api/v1/alerts?cluster=retired")
+                        .path("items")
+                        .isEmpty());
     }
 
     @Test
