@@ -489,7 +489,7 @@ paths:
         example: "shop"
       - name: "confirm"
         in: "query"
-        description: "The application ID. Required to remove a region that has instances, or to stop all instances."
+        description: "The application ID. Required to stop all instances in a region."
         required: false
         schema:
           type: "string"
@@ -711,6 +711,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "Region ID."
         example: "local"
+      - name: "confirm"
+        in: "query"
+        description: "The application ID. Required to stop all instances in the region."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -2966,6 +2973,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "DR plan ID."
         example: "move-primary"
+      - name: "confirm"
+        in: "query"
+        description: "The plan ID. Required to remove or rename a step."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -3047,6 +3061,13 @@ paths:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
         description: "DR plan ID."
         example: "move-primary"
+      - name: "confirm"
+        in: "query"
+        description: "The plan ID. Required."
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -15611,6 +15632,10 @@ components:
         storeReachable:
           type: "boolean"
           description: "Whether the store is reachable. If not, this is the last known state."
+        observersSilentSince:
+          type: "string"
+          format: "date-time"
+          description: "The last heartbeat of any observer, if that is more than 30 s ago. The health of all nodes is then `UNKNOWN`, and routing uses the last verdicts."
         globalPause:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Pause of automatic failover for all clusters. Absent unless paused."

@@ -56,8 +56,8 @@ clusters: {}
 #       listeners: {readWrite: 5432, readOnly: 5433}
 postgresClusters: {}
 
-# IDs of the clusters that may lose all serving nodes, all routes, a listener, published names or backup settings. Use
-# --set for one upgrade, so that later mistakes are still rejected.
+# IDs of the clusters that may lose all serving nodes, all routes, a listener, published names or backup settings, and
+# of the DR plans that may lose steps. Use --set for one upgrade, so that later mistakes are still rejected.
 confirmRemovals: []
 
 # DR plans by ID, each as the body of PUT /api/v1/dr-plans/{id}.

@@ -35,8 +35,8 @@ public final class ApplyCommand implements Runnable {
     @Option(
             names = "--confirm",
             paramLabel = "ID",
-            description = "Confirm that this cluster loses its backup repository or retention settings, or that this"
-                    + " application loses all instances in a region. Repeatable.")
+            description = "Confirm that this cluster loses its backup repository or retention settings, that this"
+                    + " application loses all instances in a region, or that this DR plan loses steps. Repeatable.")
     private List<String> confirmed = new ArrayList<>();
 
     @Mixin

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  *
  * @param force whether clusters may lose all serving nodes, all routes, listeners or published names
  * @param reason recorded in the journal; the server requires it with {@code force}
- * @param isConfirmed tests the ID of a cluster or application
+ * @param isConfirmed tests the ID of a cluster, application or DR plan
  */
 record Overrides(boolean force, Optional<String> reason, Predicate<String> isConfirmed) {
 
@@ -24,7 +24,8 @@ record Overrides(boolean force, Optional<String> reason, Predicate<String> isCon
         if (isCluster && force) {
             path = path.with("force", true).with("reason", reason.orElse(null));
         }
-        boolean takesConfirmation = isCluster || manifest.kind() == ResourceKind.APPLICATION;
+        boolean takesConfirmation =
+                isCluster || manifest.kind() == ResourceKind.APPLICATION || manifest.kind() == ResourceKind.DR_PLAN;
         return takesConfirmation && isConfirmed.test(manifest.id()) ? path.with("confirm", manifest.id()) : path;
     }
 }

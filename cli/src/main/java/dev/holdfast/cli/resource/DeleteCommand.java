@@ -31,7 +31,7 @@ public final class DeleteCommand implements Runnable {
     @Option(
             names = "--confirm",
             paramLabel = "ID",
-            description = "Repeat the ID to confirm the deletion of a cluster or application that is in use.")
+            description = "Repeat the ID to confirm the deletion of a DR plan, or of a cluster or application in use.")
     private @Nullable String confirm;
 
     @Mixin

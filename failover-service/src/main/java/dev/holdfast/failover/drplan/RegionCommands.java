@@ -117,7 +117,9 @@ public record RegionCommands(ServiceReplicas<RegionServiceApi> service, String k
 
     CallResult setScale(DrStep.Scale scale, int nodes, Optional<String> etag) {
         return write("scale", etag, api -> {
-            api.setScale(scale.application(), scale.region(), new ApplicationScale(nodes));
+            // The plan declares the count, or the drill restores it, so even 0 is intended.
+            api.setScale(
+                    scale.application(), scale.region(), scale.application().value(), new ApplicationScale(nodes));
             return CallResult.succeeded(
                     "Scaled %s in region %s to %d.".formatted(scale.application(), scale.region(), nodes));
         });

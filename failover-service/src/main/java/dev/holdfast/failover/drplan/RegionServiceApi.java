@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
@@ -66,5 +67,9 @@ public interface RegionServiceApi {
     ResponseEntity<ApplicationScale> scale(@PathVariable ClusterId id, @PathVariable RegionId region);
 
     @PutExchange("/applications/{id}/regions/{region}/scale")
-    void setScale(@PathVariable ClusterId id, @PathVariable RegionId region, @RequestBody ApplicationScale scale);
+    void setScale(
+            @PathVariable ClusterId id,
+            @PathVariable RegionId region,
+            @RequestParam String confirm,
+            @RequestBody ApplicationScale scale);
 }

@@ -68,7 +68,29 @@ class DrPlansApiTest extends FailoverApiTestBase {
 
     @AfterEach
     void deletePlan() throws Exception {
-        mvc.perform(withScope("admin", delete(plan())));
+        mvc.perform(withScope("admin", delete(plan())).queryParam("confirm", "plan-" + db));
+    }
+
+    @Test
+    void removingStepsNeedsConfirmation() throws Exception {
+        String truncated = APPROVE_AND_SWITCH.lines().findFirst().orElseThrow();
+        mvc.perform(declaration(APPROVE_AND_SWITCH)).andExpect(status().isCreated());
+
+        mvc.perform(declaration("  []")).andExpect(status().is(422));
+        for (MockHttpServletRequestBuilder request : List.of(
+                declaration(truncated),
+                declaration(truncated).queryParam("confirm", "other"),
+                withScope("admin", delete(plan())))) {
+            mvc.perform(request)
+                    .andExpect(status().isConflict())
+                    .andExpect(jsonPath("$.code").value("confirmation-required"))
+                    .andExpect(jsonPath("$.detail").value(containsString("promote")));
+        }
+
+        mvc.perform(declaration(APPROVE_AND_SWITCH + "- {id: settle, wait: 1s}"))
+                .andExpect(status().isOk());
+        mvc.perform(declaration(truncated).queryParam("confirm", "plan-" + db))
+                .andExpect(jsonPath("$.declaration.steps.length()").value(1));
     }
 
     @Test
@@ -128,7 +150,9 @@ class DrPlansApiTest extends FailoverApiTestBase {
                 mvc.perform(create).andReturn().getResponse().getHeader("ETag"));
         mvc.perform(create).andExpect(status().isCreated()).andExpect(header().string("Idempotent-Replayed", "true"));
 
-        mvc.perform(declaration("- {id: a, wait: 1s}").header("If-Match", etag))
+        mvc.perform(declaration("- {id: a, wait: 1s}")
+                        .queryParam("confirm", "plan-" + db)
+                        .header("If-Match", etag))
                 .andExpect(jsonPath("$.declaration.steps[0].wait").value("1s"));
         mvc.perform(declaration("- {id: a, wait: 2s}").header("If-Match", etag)).andExpect(status().is(412));
         read("/api/v1/dr-plans").andExpect(content().string(containsString("plan-" + db)));
@@ -190,8 +214,10 @@ class DrPlansApiTest extends FailoverApiTestBase {
                 .andExpect(jsonPath("$.subject").value("dr-plan/plan-" + db))
                 .andExpect(jsonPath("$.steps[0].id").value("approve"))
                 .andExpect(jsonPath("$.steps[0].awaitingApproval").value(true));
-        mvc.perform(declaration("- {id: a, wait: 1s}")).andExpect(status().isConflict());
-        mvc.perform(withScope("admin", delete(plan()))).andExpect(status().isConflict());
+        mvc.perform(declaration("- {id: a, wait: 1s}").queryParam("confirm", "plan-" + db))
+                .andExpect(status().isConflict());
+        mvc.perform(withScope("admin", delete(plan())).queryParam("confirm", "plan-" + db))
+                .andExpect(status().isConflict());
         send("operate", "/api/v1/operations/" + id + "/confirm", "{\"step\": \"promote\"}")
                 .andExpect(status().isConflict());
         send("operate", "/api/v1/operations/" + id + "/confirm", "{\"step\": \"approve\"}")
@@ -219,7 +245,8 @@ class DrPlansApiTest extends FailoverApiTestBase {
         OperationId second = acceptedId(send("operate", "/api/v1/drills", request));
         awaitState(second, OperationState.SUCCEEDED);
 
-        mvc.perform(withScope("admin", delete(plan()))).andExpect(status().isNoContent());
+        mvc.perform(withScope("admin", delete(plan())).queryParam("confirm", "plan-" + db))
+                .andExpect(status().isNoContent());
 
         read("/api/v1/drills/" + first)
                 .andExpect(jsonPath("$.state").value("SUCCEEDED"))

@@ -213,6 +213,17 @@ class AlertEvaluationTest {
     }
 
     @Test
+    void clusterIsDownIfItsRoutesSelectNoNode() {
+        serveShop();
+        changeShop(settings -> settings.withRoutes(List.of(new Route("*", "/").withNodes(Map.of("color", "blue")))));
+        world.run(40);
+
+        assertThat(world.firing())
+                .extracting(Alert::summary)
+                .containsExactly("Cluster shop cannot serve requests; no serving node has the labels of a route.");
+    }
+
+    @Test
     void clusterWithoutNodesIsDownUntilItsRoutesNeedNone() {
         serveShop();
         world.change(change -> {

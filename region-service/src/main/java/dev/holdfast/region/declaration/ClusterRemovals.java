@@ -52,10 +52,8 @@ public final class ClusterRemovals {
     /** Returns the ways in which the plan cuts off the clients of the cluster; none if it is not in service. */
     public static List<Outage> outages(ClusterSnapshot before, ClusterChangePlan plan) {
         List<Outage> outages = new ArrayList<>();
-        // Health is left out: a cluster that is down, or whose health is unknown, is still meant to serve.
-        List<Node> inService = before.nodes().stream()
-                .filter(node -> node.adminState() == AdminState.ENABLED && hasJoined(node))
-                .toList();
+        List<Node> inService =
+                before.nodes().stream().filter(ClusterRemovals::isInService).toList();
         List<Node> serving =
                 before.nodes().stream().filter(before::takesTraffic).toList();
         ClusterSnapshot after = plan.applyTo(before);
@@ -64,6 +62,11 @@ public final class ClusterRemovals {
                     ProblemCode.LAST_HEALTHY_NODE,
                     "nodes",
                     "removes, moves or disables all serving nodes " + nodeNames(serving)));
+        } else if (!serving.isEmpty() && !before.lacksServingNode() && after.lacksServingNode()) {
+            outages.add(new Outage(
+                    ProblemCode.LAST_HEALTHY_NODE,
+                    "routes",
+                    "has no route that selects the labels of a serving node " + nodeNames(serving)));
         } else if (!inService.isEmpty() && after.nodes().isEmpty()) {
             outages.add(new Outage(
                     ProblemCode.LAST_HEALTHY_NODE, "nodes", "removes all nodes " + nodeNames(before.nodes())));
@@ -166,6 +169,11 @@ public final class ClusterRemovals {
     private static String describeRemoval(BackupRepository repository) {
         return "ends backups to " + repository.location()
                 + (repository.encryptionKey().isPresent() ? " and discards their encryption key" : "");
+    }
+
+    /** Returns whether the node is meant to serve, even if it is down or its health is unknown. */
+    public static boolean isInService(Node node) {
+        return node.adminState() == AdminState.ENABLED && hasJoined(node);
     }
 
     private static boolean hasJoined(Node node) {

@@ -19,6 +19,7 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.BalancingValidator;
+import dev.holdfast.region.declaration.ClusterRemovals;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.ExistingResources;
 import dev.holdfast.region.declaration.NodeMapper;
@@ -189,13 +190,15 @@ final class NodeService {
     }
 
     /**
-     * Checks whether replacing {@code node} with {@code after} leaves the cluster without a serving node. If so,
+     * Checks whether replacing {@code node} with {@code after} leaves no serving node, or none at all. If so,
      * returns additional event details when the change is forced, and throws a {@code ProblemException} otherwise.
      */
     private static Map<String, Object> checkLastServingNode(
             ClusterSnapshot snapshot, Node node, Optional<Node> after, Optional<String> forceReason) {
-        if (!snapshot.isLastInService(node)
-                || after.filter(snapshot::takesTraffic).isPresent()) {
+        boolean endsService =
+                snapshot.isLastInService(node) && after.filter(snapshot::serves).isEmpty();
+        boolean emptiesCluster = after.isEmpty() && snapshot.nodes().size() == 1 && ClusterRemovals.isInService(node);
+        if (!endsService && !emptiesCluster) {
             return Map.of();
         }
         String reason = forceReason.orElseThrow(() -> new ProblemException(

@@ -81,6 +81,21 @@ class RemovalsApiTest extends ApiTest {
         expectSuccess(patch(SHOP_PATH, "{\"routes\": [{\"host\": \"store.example.com\"}]}"));
     }
 
+    @Test
+    void rejectsLabelsThatLeaveTheRoutesWithoutAServingNode() {
+        String blueRoute = "{\"routes\": [{\"host\": \"shop.example.com\", \"nodes\": {\"color\": \"blue\"}}]}";
+        String node = "/api/v1/nodes/shop-1";
+
+        assertThat(body(expectProblem(patch(SHOP_PATH, blueRoute), 409, "last-healthy-node", "routes")))
+                .contains("selects", "(shop-1, shop-2)");
+
+        expectSuccess(patch(node, "{\"labels\": {\"color\": \"blue\"}}"));
+        expectSuccess(patch(SHOP_PATH, blueRoute));
+        expectProblem(patch(node, "{\"labels\": null}"), 409, "last-healthy-node", null);
+        expectProblem(delete(node), 409, "last-healthy-node", null);
+        expectSuccess(delete("/api/v1/nodes/shop-2"));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"UNHEALTHY", "UNKNOWN"})
     void protectsAClusterThatIsNotKnownToBeHealthy(HealthStatus status) {
@@ -103,6 +118,8 @@ class RemovalsApiTest extends ApiTest {
         expectProblem(patch(SHOP_PATH, "{\"nodes\": null}"), 409, "last-healthy-node", "nodes");
         expectProblem(patch(SHOP_PATH, "{\"routes\": null}"), 409, "last-route", "routes");
         expectProblem(delete(SHOP_PATH), 409, "confirmation-required", "confirm");
+        expectSuccess(delete("/api/v1/nodes/shop-2"));
+        expectProblem(delete("/api/v1/nodes/shop-1"), 409, "last-healthy-node", null);
         expectSuccess(patch(SHOP_PATH, onlyNode("'id': 'shop-3', 'address': '10.0.0.3:8080'")));
     }
 

@@ -19,12 +19,14 @@ import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.model.traffic.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The topology and health at one revision: all state that routing and health checking need.
@@ -214,13 +216,30 @@ public record ClusterState(
         }
 
         /**
-         * Returns whether the cluster has a route that forwards requests, but no node that takes traffic. Unlike
+         * Returns whether the cluster has a route that forwards requests, but no node that {@link #serves}. Unlike
          * {@link #unavailable}, this includes a cluster without nodes, and nodes that are joining or have no weight.
          */
         public boolean lacksServingNode() {
+            return forwardingRoutes().findAny().isPresent() && nodes.stream().noneMatch(this::serves);
+        }
+
+        /** Returns whether the node takes traffic and, if any route forwards requests, has the labels of one. */
+        public boolean serves(Node node) {
+            return takesTraffic(node)
+                    && (forwardingRoutes().findAny().isEmpty()
+                            || forwardingRoutes().anyMatch(route -> hasLabels(node, route)));
+        }
+
+        private Stream<Route> forwardingRoutes() {
             return cluster.settings().routes().stream()
-                            .anyMatch(route -> route.response().isEmpty())
-                    && nodes.stream().noneMatch(this::takesTraffic);
+                    .filter(route -> route.response().isEmpty());
+        }
+
+        /** Ignores the release, which only the gateway can resolve for a preview route. */
+        private static boolean hasLabels(Node node, Route route) {
+            return route.nodes().entrySet().stream()
+                    .filter(label -> !label.getKey().equals(Node.RELEASE_LABEL))
+                    .allMatch(node.labels().entrySet()::contains);
         }
 
         private boolean lacksPrimary(ClusterPrimary known) {
@@ -258,8 +277,7 @@ public record ClusterState(
 
         /** Returns whether the node is the only one that receives traffic. */
         public boolean isLastInService(Node node) {
-            return takesTraffic(node)
-                    && nodes.stream().noneMatch(other -> !other.id().equals(node.id()) && takesTraffic(other));
+            return serves(node) && nodes.stream().noneMatch(other -> !other.id().equals(node.id()) && serves(other));
         }
     }
 }

@@ -253,7 +253,7 @@ class HelmValuesIT {
 
     @Test
     void forcesOnlyTheConfirmedClusters(@TempDir Path directory) throws Exception {
-        for (String name : List.of("clusters.web", "clusters.web-2", "regions.web-2")) {
+        for (String name : List.of("clusters.web", "clusters.web-2", "regions.web-2", "dr-plans.lost")) {
             Files.writeString(directory.resolve(name + ".yaml"), "{}");
         }
         Files.writeString(directory.resolve("token"), "token");
@@ -263,12 +263,14 @@ class HelmValuesIT {
             printf ' 200'
             """);
 
-        new Shell(Map.of("WORK", directory.toString(), "CONFIRM_REMOVALS", "db web-2"))
+        new Shell(Map.of("WORK", directory.toString(), "CONFIRM_REMOVALS", "db web-2 lost"))
                 .run("chmod +x \"$WORK/curl\" && PATH=\"$WORK:$PATH\" deploy/images/holdfast-declare"
-                        + " http://region \"$WORK/token\" \"$WORK\"");
+                        + " http://region \"$WORK/token\" \"$WORK\" http://failover");
 
         assertThat(Files.readAllLines(directory.resolve("urls")))
-                .singleElement(InstanceOfAssertFactories.STRING)
+                .hasSize(2)
+                .endsWith("http://failover/api/v1/dr-plans/lost?confirm=lost")
+                .first(InstanceOfAssertFactories.STRING)
                 .startsWith("http://region/api/v1/clusters/web-2?force=true&reason=")
                 .endsWith("&confirm=web-2");
     }

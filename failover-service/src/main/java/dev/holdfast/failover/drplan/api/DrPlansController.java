@@ -2,6 +2,8 @@ package dev.holdfast.failover.drplan.api;
 
 import dev.holdfast.api.Page;
 import dev.holdfast.api.VersionTag;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.drplan.ReadinessAssessor;
 import dev.holdfast.failover.drplan.decision.DrPlanValidator;
 import dev.holdfast.failover.drplan.decision.PlanRun;
@@ -26,6 +28,7 @@ import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -119,7 +122,11 @@ class DrPlansController {
             description = "The new plan",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = DrPlanView.class)))
     ResponseEntity<?> declare(
-            @PathVariable DrPlanId id, @Valid @RequestBody DrPlanDeclaration body, WriteRequest request) {
+            @PathVariable DrPlanId id,
+            @Parameter(description = "The plan ID. Required to remove or rename a step.") @RequestParam
+                    Optional<DrPlanId> confirm,
+            @Valid @RequestBody DrPlanDeclaration body,
+            WriteRequest request) {
         return writes.execute(request, Optional.of(body), change -> {
             Optional<DrPlan> existing = change.resource(DrPlan.TYPE, id);
             request.preconditions().require("DR plan " + id, existing.map(DrPlan::version));
@@ -128,10 +135,32 @@ class DrPlansController {
                     DrPlanValidator.validate(change, body, existing.map(DrPlan::declaration)),
                     existing.map(DrPlan::version).orElse(Revision.NONE));
             DrPlan stored = existing.filter(desired::equals).orElseGet(() -> save(change, desired, existing.isEmpty()));
+            // Only a change that is otherwise possible asks for confirmation. A rejection rolls the transaction back.
+            existing.ifPresent(before -> requireConfirmation(before, body.steps(), confirm));
             return ResponseEntity.status(existing.isEmpty() ? HttpStatus.CREATED : HttpStatus.OK)
                     .eTag(VersionTag.of(stored.version()))
                     .body(DrPlanView.of(change, stored));
         });
+    }
+
+    /** A truncated plan is still valid, and the steps that it lacks would be missed only in a disaster. */
+    private static void requireConfirmation(DrPlan plan, List<DrStep> remaining, Optional<DrPlanId> confirm) {
+        List<String> kept = remaining.stream().map(DrStep::id).toList();
+        List<String> removed = plan.declaration().steps().stream()
+                .map(DrStep::id)
+                .filter(step -> !kept.contains(step))
+                .toList();
+        if (!removed.isEmpty() && !confirm.equals(Optional.of(plan.id()))) {
+            throw ProblemException.ofField(
+                    ProblemCode.CONFIRMATION_REQUIRED,
+                    "confirm",
+                    "must be \"%s\"%s, because the request removes steps (%s)"
+                            .formatted(
+                                    plan.id(),
+                                    confirm.map(other -> " (got \"" + other + "\")")
+                                            .orElse(""),
+                                    String.join(", ", removed)));
+        }
     }
 
     private static DrPlan save(StateChange change, DrPlan plan, boolean created) {
@@ -147,10 +176,14 @@ class DrPlansController {
     @DeleteMapping("/{id}")
     @Operation(operationId = "deleteDrPlan", summary = "Delete a DR plan", description = "Its drill reports are kept.")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
-    ResponseEntity<?> delete(@PathVariable DrPlanId id, WriteRequest request) {
+    ResponseEntity<?> delete(
+            @PathVariable DrPlanId id,
+            @Parameter(description = "The plan ID. Required.") @RequestParam Optional<DrPlanId> confirm,
+            WriteRequest request) {
         return writes.execute(request, Optional.empty(), change -> {
-            requirePlan(change, id, request);
+            DrPlan plan = requirePlan(change, id, request);
             Operations.requireUnlocked(change, List.of(PlanRun.lock(id)));
+            requireConfirmation(plan, List.of(), confirm);
             change.record(
                     JournalEntry.of(DrEvent.DR_PLAN_DELETED, Caller.current().name(), "DR plan " + id + " was deleted")
                             .with(Map.of("plan", id.value())));

@@ -112,12 +112,7 @@ public final class Runbook {
                         .map(routing -> request(
                                 "PUT $API/routing-controls/" + routing.control(),
                                 new RoutingControlRequest(routing.state(), routing.share(), Optional.empty())));
-            case SCALE ->
-                step.scale()
-                        .map(scale -> request(
-                                "PUT $API/applications/%s/regions/%s/scale"
-                                        .formatted(scale.application(), scale.region()),
-                                new ApplicationScale(scale.nodes())));
+            case SCALE -> step.scale().map(Runbook::scaleRequest);
             case RESTORE -> step.restore().map(restore -> request("POST $API/restores", restore));
             case HTTP -> step.http().map(Runbook::hookRequest);
             case WAIT -> Optional.empty();
@@ -125,6 +120,13 @@ public final class Runbook {
                 Optional.of(request("POST $API/operations/$ID/confirm", Map.of("step", step.id()))
                         + " # only in an execution");
         };
+    }
+
+    private static String scaleRequest(DrStep.Scale scale) {
+        String url = "$API/applications/%s/regions/%s/scale".formatted(scale.application(), scale.region());
+        return request(
+                scale.nodes() == 0 ? "PUT \"" + url + "?confirm=" + scale.application() + "\"" : "PUT " + url,
+                new ApplicationScale(scale.nodes()));
     }
 
     private static String promotionRequest(DrStep.Kind kind, DrStep.Promotion promotion) {

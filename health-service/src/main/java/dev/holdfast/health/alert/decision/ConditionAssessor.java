@@ -204,6 +204,9 @@ public final class ConditionAssessor {
     }
 
     private static String describeIdleNodes(ClusterSnapshot snapshot) {
+        if (snapshot.nodes().stream().anyMatch(snapshot::takesTraffic)) {
+            return "no serving node has the labels of a route";
+        }
         return snapshot.nodes().isEmpty()
                 ? "it has no nodes"
                 : "its %d nodes are all joining, out of service, without weight or in a region that is off"

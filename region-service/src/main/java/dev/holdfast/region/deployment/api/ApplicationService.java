@@ -62,7 +62,7 @@ final class ApplicationService {
                 application.version());
     }
 
-    /** Creates or replaces an application. Dropping a region that has instances, or all instances, must be confirmed. */
+    /** Creates or replaces an application. Stopping all instances in a region must be confirmed. */
     ResponseEntity<?> declare(
             StateChange change,
             Preconditions preconditions,
@@ -73,19 +73,15 @@ final class ApplicationService {
                 change.resource(RegionResources.APPLICATION, id).map(Application::settings);
         ResponseEntity<?> response = save(change, preconditions, id, declared);
         // Only a valid declaration asks for confirmation. A rejection rolls the transaction back.
-        boolean stopsAll = runsNothing(declared)
-                && before.filter(ApplicationService::runsNothing).isEmpty();
-        Predicate<RegionId> isDropped = region -> !declared.regions().containsKey(region)
-                && before.filter(settings -> settings.regions().containsKey(region))
-                        .isPresent();
-        confirmation.require(id, describeStops(change, id, region -> stopsAll || isDropped.test(region)));
+        Predicate<RegionId> isStopped =
+                region -> before.filter(settings -> runsIn(settings, region)).isPresent() && !runsIn(declared, region);
+        confirmation.require(id, describeStops(change, id, isStopped));
         return response;
     }
 
-    private static boolean runsNothing(ApplicationSettings settings) {
-        return settings.regions().values().stream()
-                .allMatch(
-                        regional -> regional.nodes() == 0 && regional.scaling().isEmpty());
+    private static boolean runsIn(ApplicationSettings settings, RegionId region) {
+        ApplicationSettings.RegionSettings regional = settings.regions().get(region);
+        return regional != null && (regional.nodes() > 0 || regional.scaling().isPresent());
     }
 
     private static List<String> describeStops(StateView view, ClusterId id, Predicate<RegionId> isStopped) {
@@ -138,12 +134,22 @@ final class ApplicationService {
     }
 
     ResponseEntity<?> scale(
-            StateChange change, Preconditions preconditions, ClusterId id, RegionId region, ApplicationScale scale) {
+            StateChange change,
+            Preconditions preconditions,
+            ClusterId id,
+            RegionId region,
+            ApplicationScale scale,
+            Confirmation confirmation) {
         Application application = require(change, id);
         preconditions.require("application " + id, Optional.of(application.version()));
         documents.validate(scale).throwIfAny();
         if (!scaleOf(application, region).equals(scale)) {
-            save(change, preconditions, id, application.settings().withMinimumNodes(region, scale.nodes()));
+            declare(
+                    change,
+                    preconditions,
+                    id,
+                    application.settings().withMinimumNodes(region, scale.nodes()),
+                    confirmation);
         }
         return ResponseEntity.ok()
                 .eTag(VersionTag.of(require(change, id).version()))

@@ -115,10 +115,7 @@ class ApplicationsController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
     ResponseEntity<?> declare(
             @PathVariable ClusterId id,
-            @Parameter(
-                            description =
-                                    "The application ID. Required to remove a region that has instances, or to stop all instances.")
-                    @RequestParam
+            @Parameter(description = "The application ID. Required to stop all instances in a region.") @RequestParam
                     Optional<ClusterId> confirm,
             @RequestBody ApplicationSettings declaration,
             WriteRequest request) {
@@ -146,10 +143,14 @@ class ApplicationsController {
     ResponseEntity<?> scale(
             @PathVariable ClusterId id,
             @PathVariable RegionId region,
+            @Parameter(description = "The application ID. Required to stop all instances in the region.") @RequestParam
+                    Optional<ClusterId> confirm,
             @RequestBody ApplicationScale body,
             WriteRequest request) {
         return writes.execute(
-                request, Optional.of(body), change -> service.scale(change, request.preconditions(), id, region, body));
+                request,
+                Optional.of(body),
+                change -> service.scale(change, request.preconditions(), id, region, body, new Confirmation(confirm)));
     }
 
     @PostMapping(path = "/{id}/resume", produces = JSON)

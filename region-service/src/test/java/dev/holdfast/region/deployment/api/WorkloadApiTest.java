@@ -252,6 +252,8 @@ class WorkloadApiTest extends ApiTest {
         for (var request : List.of(
                 put(path, elsewhere),
                 put(path, APPLICATION.replace('2', '0')),
+                put(path, "{\"regions\": {\"eu\": {\"nodes\": 0}, \"us\": {\"nodes\": 2}}}"),
+                put(path + "/regions/eu/scale", "{\"nodes\": 0}"),
                 delete(path),
                 delete("/api/v1/clusters/shop"))) {
             assertThat(body(expectProblem(request, 409, "confirmation-required", "confirm")))
@@ -259,6 +261,7 @@ class WorkloadApiTest extends ApiTest {
         }
 
         assertThat(revision()).isEqualTo(before);
+        expectSuccess(put(path + "/regions/eu/scale?confirm=shop", "{\"nodes\": 0}"));
         expectSuccess(put(path, APPLICATION.replace('2', '1')));
         expectSuccess(put(path + "?confirm=shop", elsewhere));
         expectSuccess(delete(path + "?confirm=shop"));
