@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -101,6 +102,7 @@ class CommandLineIT {
     }
 
     @Test
+    @Tag("system")
     void emptiesAServingClusterOnlyByForceAndThenAlerts() throws Exception {
         ControlApi control = quickstart.control();
         String cluster = "/api/v1/clusters/retired";
