@@ -15,6 +15,7 @@ import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.testing.BackupTools;
@@ -124,6 +125,95 @@ class DamagedBackupsOnPostgresIT {
                     .returns(BackupType.FULL, Backup::type)
                     .returns(BackupIntegrity.CLEAN, Backup::integrity);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void changedContentNeitherDisplacesGoodBackupNorIsRestoredTwice(boolean withPgBackRest) throws Exception {
+        String dataFile = withPgBackRest ? "bundle/1" : "data/global/pg_control";
+        try (BackupNode node = start(withPgBackRest)) {
+            Backup good = node.backUp(location, BackupType.FULL);
+            Backup damaged = node.backUp(location, BackupType.FULL);
+            invertBytes(directoryOf(damaged).resolve(dataFile));
+
+            node.succeed(location, RETENTION);
+
+            assertThat(backups(node)).as("after retention").contains(good);
+            assertThat(backups(node)).extracting(Backup::corrupt).containsExactly(false, true);
+
+            Backup withDamagedWal = node.backUp(location, BackupType.FULL);
+            Path ownSegment = segment(node.agent.sql("SELECT pg_walfile_name('" + withDamagedWal.startLsn() + "')"));
+            invertBytes(ownSegment);
+            node.succeed(location, RETENTION);
+            assertThat(backups(node)).contains(good);
+            invertBytes(ownSegment);
+
+            // With pgBackRest, the restore reads this file through a differential backup.
+            node.backUp(location, BackupType.DIFFERENTIAL);
+            invertBytes(
+                    directoryOf(withPgBackRest ? withDamagedWal : backups(node).getLast())
+                            .resolve(dataFile));
+            assertThat(node.fail(location, BackupNode.stage(LATEST))).contains("is damaged");
+
+            assertThat(node.succeed(location, BackupNode.stage(LATEST)).detail())
+                    .contains("Restored backup " + (withPgBackRest ? good : withDamagedWal).label());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void windowEndsBeforeSegmentThatWasFoundDamagedUntilItIsRepaired(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            node.backUp(location, BackupType.FULL);
+            List<String> names = new ArrayList<>();
+            List<Instant> times = new ArrayList<>();
+            for (int row = 1; row <= 3; row++) {
+                times.add(node.insert(row, row));
+                names.add(node.agent.sql("SELECT pg_walfile_name(pg_current_wal_lsn())"));
+                node.succeed(location, new JobAction.ArchiveWal());
+            }
+            Path damaged = segment(names.get(1));
+            invertBytes(damaged);
+
+            node.fail(location, BackupNode.stage(LATEST));
+
+            assertThat(window(node).until()).as("after a restore").isBetween(times.get(0), times.get(1));
+            assertThat(new RecoveryPlanner(node.api().catalog(location)).findMissingRetainedWal(location.settings()))
+                    .singleElement()
+                    .asString()
+                    .contains(names.get(1) + " is damaged");
+            invertBytes(damaged);
+            assertThat(window(node).until()).as("after the repair").isAfter(times.get(2));
+
+            invertBytes(segment(names.get(2)));
+            node.agent.stopAgent();
+            node.agent.start();
+            assertThat(window(node).until()).isBefore(times.get(2));
+            node.insert(4, 4);
+            node.succeed(location, new JobAction.ArchiveWal());
+            assertThat(window(node).until()).as("after more WAL").isBefore(times.get(2));
+        }
+    }
+
+    private RecoveryWindow window(BackupNode node) {
+        return new RecoveryPlanner(node.api().catalog(location)).windows().getLast();
+    }
+
+    private Path segment(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(repository())) {
+            return files.filter(file -> file.toString().matches(".*/" + name + "(-\\w+\\.zst|\\.gz)"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    /** Changes the content but not the size. A second call repairs the file. */
+    private static void invertBytes(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        for (int offset = 100; offset < 132; offset++) {
+            content[offset] = (byte) ~content[offset];
+        }
+        Files.write(file, content);
     }
 
     /** pgBackRest 2.55.1: without its info files, {@code info} lists no backup and exits with 0. */

@@ -8,15 +8,19 @@ import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.backup.JobStatus;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.ClusterHistory;
+import dev.holdfast.model.backup.PgBackRestOptions;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.testing.BackupTools;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -204,6 +208,50 @@ class RecoveryHistoryOnPostgresIT {
         }
     }
 
+    /**
+     * A promotion does not read the archive, and pgBackRest 2.55.1 lets it replace the copy's history file. PostgreSQL
+     * then replays the copy's segment without comparing its timeline switch with that file.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoresNoWalOfCopyWhoseTimelineIdWasReused(boolean forksAtSameLsn) throws Exception {
+        BackupLocation location = location();
+        try (BackupNode old = node("db-1", 18).create(location);
+                BackupNode promoted = node("db-2", 18)) {
+            promoted.agent.start().execute(1, 2, old.agent.followAction());
+            promoted.agent.execute(1, 3, new CommandAction.Configure(BackupSettings.PARAMETERS));
+            promoted.agent.execute(1, 4, new CommandAction.Restart("archive_mode"));
+            promoted.configure(location);
+            old.backUp(location, BackupType.FULL);
+            old.insert(1, 1);
+            old.succeed(location, ARCHIVE);
+            if (!forksAtSameLsn) {
+                old.insert(2, 2);
+            }
+            String replayed =
+                    "SELECT pg_last_wal_replay_lsn() >= '" + old.agent.sql("SELECT pg_current_wal_lsn()") + "'";
+            await().until(() -> promoted.agent.sql(replayed).equals("t"));
+            old.agent.execute(2, 5, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
+            promoted.agent.execute(2, 5, new CommandAction.Detach());
+            // The former primary takes the place of a copy that cannot know of the failover.
+            old.restore(3, location, LATEST);
+            old.insert(99, 99);
+            old.succeed(location, ARCHIVE);
+            promoted.agent.execute(2, 6, new CommandAction.Promote(SyncQuorum.NONE));
+            promoted.fail(location, ARCHIVE);
+
+            BackupCatalog catalog = promoted.api().catalog(location);
+            Optional<ClusterHistory> history =
+                    Optional.of(new ClusterHistory(catalog.histories().getLast().lineage(), 2, Optional.empty()));
+            assertThat(promoted.fail(location, stage(LATEST, history))).contains("archived by another server");
+            RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
+            assertThat(planner.findMissingRetainedWal(location.settings()))
+                    .anyMatch(problem -> problem.contains("archived by another server"));
+            restore(promoted, 3, location, at(planner.windows().getLast().until()), history);
+            assertThat(promoted.ledger()).isEqualTo("1/1");
+        }
+    }
+
     @Test
     void requiresTimelineForRepositoryOfAnotherDatabase() throws Exception {
         BackupLocation location = location();
@@ -302,6 +350,36 @@ class RecoveryHistoryOnPostgresIT {
             node.fail(location, BackupNode.stage(at(second)));
             node.restore(2, location, at(window(node, location).until()));
             assertThat(node.ledger()).isEqualTo("1/1");
+        }
+    }
+
+    /** pgBackRest 2.55.1 uploads the waiting segments in parallel. */
+    @Test
+    void waitsForSegmentThatAsynchronousArchivingIsStillUploading() throws Exception {
+        BackupLocation plain = location();
+        PgBackRestOptions options =
+                HoldfastJson.jsonMapper().convertValue(Map.of("archiveAsync", true), PgBackRestOptions.class);
+        BackupLocation location =
+                new BackupLocation(plain.cluster(), plain.settings().withPgbackrest(Optional.of(options)));
+        try (BackupNode node = node("db-1", 18).create(location)) {
+            node.backUp(location, BackupType.FULL);
+            node.insert(1, 1);
+            String overtaken = switchSegment(node);
+            node.insert(2, 2);
+            node.succeed(location, ARCHIVE);
+            Path file = find(overtaken);
+            Path uploading = Files.move(file, directory.resolve("uploading"));
+            UUID job = UUID.randomUUID();
+
+            // Each poll blocks for a second unless the job ends.
+            for (int poll = 0; poll < 3; poll++) {
+                JobStatus status = node.api().runJob(job, node.request(location, BackupNode.stage(LATEST)));
+                assertThat(status.state()).as(status.detail()).isEqualTo(JobStatus.State.RUNNING);
+            }
+            Files.move(uploading, file);
+
+            assertThat(node.run(job, location, BackupNode.stage(LATEST)).state())
+                    .isEqualTo(JobStatus.State.SUCCEEDED);
         }
     }
 

@@ -117,6 +117,7 @@ final class FakeBackupAgent implements BackupAgentApi {
                                     1,
                                     new Lsn((backups.size() + 1) * BackupCatalog.DEFAULT_SEGMENT_SIZE),
                                     clock.instant().minusSeconds(10))),
+                            List.of(),
                             List.of());
         }
     }

@@ -1,12 +1,15 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.Repository;
+import dev.holdfast.agent.backup.storage.WalFiles;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.wal.SegmentScan;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -27,6 +31,7 @@ final class ArchivedWal implements AutoCloseable {
     private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(2);
 
     private final PostgresBinaries binaries;
+    private final Repository repository;
     private final Path directory;
     private final long segmentSize;
 
@@ -35,6 +40,7 @@ final class ArchivedWal implements AutoCloseable {
             throws IOException, PostgresException {
         String script = repository.restoreScript(data);
         this.binaries = binaries;
+        this.repository = repository;
         this.directory = local.settings().backupDirectory().resolve(PREFIX + INSTANCES.incrementAndGet());
         this.segmentSize = segmentSize;
         binaries.createDirectory(directory);
@@ -80,15 +86,47 @@ final class ArchivedWal implements AutoCloseable {
                 fetch(fetched.getLast());
                 scan = SegmentScan.of(directory, fetched, new Lsn(segment * segmentSize), limit);
             } while (scan.ending() == SegmentScan.Ending.CONTINUED && segment + fetched.size() <= lastSegment);
-            if (scan.ending() == SegmentScan.Ending.INVALID_RECORD && !mayEndAt.test(scan.end())) {
-                throw new PostgresException("WAL segment %s is damaged: it has no valid record at LSN %s."
-                        .formatted(fetched.getFirst(), scan.end()));
-            }
+            requireValid(fetched.getFirst(), scan, mayEndAt);
             return scan;
         } finally {
             for (String name : fetched) {
                 Files.deleteIfExists(directory.resolve(name));
             }
+        }
+    }
+
+    /**
+     * Checks the checksum of a segment and the records that lie within it.
+     *
+     * @throws PostgresException if the segment cannot be fetched or is damaged
+     */
+    void verify(String name, Predicate<Lsn> mayEndAt) throws IOException, PostgresException, InterruptedException {
+        try {
+            fetch(name);
+            repository.verifySegment(name, directory.resolve(name));
+            Lsn start = new Lsn(WalFiles.segmentNumber(name, segmentSize) * segmentSize);
+            requireValid(name, SegmentScan.of(directory, List.of(name), start, Instant.MAX), mayEndAt);
+        } finally {
+            Files.deleteIfExists(directory.resolve(name));
+        }
+    }
+
+    private static void requireValid(String name, SegmentScan scan, Predicate<Lsn> mayEndAt) throws PostgresException {
+        if (scan.ending() == SegmentScan.Ending.INVALID_RECORD && !mayEndAt.test(scan.end())) {
+            throw new PostgresException(
+                    "WAL segment %s is damaged: it has no valid record at LSN %s.".formatted(name, scan.end()));
+        }
+    }
+
+    /** Fetches the first segment of a timeline, and applies {@link WalDirectory#readTimelineSwitch} to it. */
+    Optional<Integer> readTimelineSwitch(Timeline.Start start)
+            throws IOException, PostgresException, InterruptedException {
+        String name = WalDirectory.segmentName(start.timeline(), start.at().value(), segmentSize);
+        try {
+            fetch(name);
+            return WalDirectory.readTimelineSwitch(directory, start, segmentSize);
+        } finally {
+            Files.deleteIfExists(directory.resolve(name));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.agent.backup.storage.DamagedBackupException;
+import dev.holdfast.agent.backup.storage.Progress;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -14,20 +16,23 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** Deletes completed backups and archived WAL. Only the primary does, because it knows the cluster's history. */
 final class BackupRemoval {
 
     private final LocalServer local;
     private final Repository repository;
+    private final SegmentChecker segments;
 
-    BackupRemoval(LocalServer local, Repository repository) {
+    BackupRemoval(LocalServer local, Repository repository, SegmentChecker segments) {
+        this.segments = segments;
         this.local = local;
         this.repository = repository;
     }
 
     /** Applies retention as of {@code now}, and describes the result. */
-    String applyRetention(BackupSettings settings, Instant now)
+    String applyRetention(BackupSettings settings, Instant now, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
         if (catalog.backups().isEmpty()) {
@@ -36,6 +41,20 @@ final class BackupRemoval {
         RetentionPlan plan = RetentionPlan.of(catalog, primaryHistory(catalog), settings, now);
         if (plan.base().isEmpty()) {
             return "No backup has expired, because the retention policy is not yet met by restorable backups.";
+        }
+        Backup base = plan.base().get();
+        if (replacesEarlierBackup(catalog, plan)) {
+            progress.report("Checking the files of backup " + base.label());
+            Optional<String> damage = findDamage(catalog, base);
+            if (damage.isPresent()) {
+                return "Retention deleted nothing. " + damage.get();
+            }
+            // The check can take hours, during which the node may have been demoted.
+            catalog = repository.list();
+            plan = RetentionPlan.of(catalog, primaryHistory(catalog), settings, now);
+            if (!plan.base().map(Backup::label).equals(Optional.of(base.label()))) {
+                return "Retention deleted nothing, because the repository changed while it was checked.";
+            }
         }
         repository.protectDamaged(catalog);
         // Backups go first, so that an interruption leaves none without its WAL.
@@ -46,7 +65,38 @@ final class BackupRemoval {
         List<String> labels =
                 plan.expired().reversed().stream().map(Backup::label).toList();
         return (labels.isEmpty() ? "No backup has expired" : "Deleted " + String.join(", ", labels))
-                + "; all WAL after backup " + plan.base().get().label() + " is kept.";
+                + "; all WAL after backup " + base.label() + " is kept.";
+    }
+
+    /** An earlier backup that is kept, such as a snapshot, restores the latest data only as long as it has its WAL. */
+    private static boolean replacesEarlierBackup(BackupCatalog catalog, RetentionPlan plan) {
+        return !plan.base().equals(Optional.of(catalog.backups().getFirst()))
+                && (!plan.expired().isEmpty()
+                        || catalog.wal().stream()
+                                .anyMatch(range -> LongStream.rangeClosed(range.firstSegment(), range.lastSegment())
+                                        .anyMatch(segment -> !plan.keepsWal(range.timeline(), segment))));
+    }
+
+    /** Reads a backup and its own WAL, and marks any damage. An earlier backup would need the later WAL as well. */
+    private Optional<String> findDamage(BackupCatalog catalog, Backup backup)
+            throws IOException, PostgresException, InterruptedException {
+        long size = catalog.segmentSize();
+        List<String> ownWal = LongStream.rangeClosed(
+                        backup.startLsn().value() / size, (backup.stopLsn().value() - 1) / size)
+                .mapToObj(segment -> BackupCatalog.segmentName(backup.timeline(), segment, size))
+                .toList();
+        // The WAL comes first, because pgbackrest verify aborts if it cannot decompress the first segment.
+        Optional<String> segment = segments.markFirstDamaged(repository, catalog, ownWal);
+        if (segment.isPresent()) {
+            return Optional.of(
+                    "WAL segment %s of backup %s is damaged or unreadable.".formatted(segment.get(), backup.label()));
+        }
+        try {
+            repository.verifyFiles(backup);
+            return Optional.empty();
+        } catch (DamagedBackupException e) {
+            return Optional.of(JobRunner.describe(e) + ". " + VerificationMarks.recordDamage(repository, e));
+        }
     }
 
     /** Deletes those of the backups that still exist, and describes the result. */

@@ -98,11 +98,9 @@ final class BackupTasks implements JobRunner {
         return switch (request.action()) {
             case JobAction.TakeBackup backup -> backUp(id, location, repositories.open(location), backup, progress);
             case JobAction.ApplyRetention(var now) ->
-                succeeded(
-                        id,
-                        new BackupRemoval(local, repositories.open(location)).applyRetention(location.settings(), now));
+                succeeded(id, removal(location).applyRetention(location.settings(), now, progress));
             case JobAction.DeleteBackups(var labels) ->
-                succeeded(id, new BackupRemoval(local, repositories.open(location)).delete(labels));
+                succeeded(id, removal(location).delete(labels));
             case JobAction.ReleaseSnapshot(var name) ->
                 succeeded(id, releaseSnapshot(repositories.open(location), name));
             case JobAction.ArchiveWal _ ->
@@ -114,6 +112,10 @@ final class BackupTasks implements JobRunner {
             case JobAction.ClosePreview(var restore, var parameters, var replaced) ->
                 succeeded(id, preview.close(restore, copyParameters(parameters), replaced));
         };
+    }
+
+    private BackupRemoval removal(BackupLocation location) throws IOException, PostgresException, InterruptedException {
+        return new BackupRemoval(local, repositories.open(location), commits.segments());
     }
 
     private static JobStatus succeeded(UUID id, String detail) {
@@ -266,8 +268,8 @@ final class BackupTasks implements JobRunner {
                 history.map(ClusterHistory::highestTimeline).orElse(0));
         preview.discard();
         IsolatedServer server = server(staged.directory());
+        Recovery recovery = new Recovery(local, binaries, repository, server, progress);
         try (server) {
-            Recovery recovery = new Recovery(local, binaries, repository, server, progress);
             Recovery.Result result = recovery.run(plan, request.target(), reserved, parameters);
             staged.recordReplacedTimeline(planner.currentTimeline()
                     .or(request.target()::timeline)
@@ -284,10 +286,14 @@ final class BackupTasks implements JobRunner {
                             reserved + 1,
                             isCopy ? ", with any subscriptions disabled" : "",
                             chosen.remarks());
+        } catch (DamagedBackupException e) {
+            throw new PostgresException(
+                    JobRunner.describe(e) + ". " + VerificationMarks.recordDamage(repository, e), e);
         } finally {
             if (!staged.isStaged(id)) {
                 discardUninterruptibly(server);
             }
+            commits.segments().tryMarkFirstDamaged(repository, chosen.catalog(), recovery.suspectSegments());
         }
     }
 
@@ -318,10 +324,12 @@ final class BackupTasks implements JobRunner {
         Optional<RecoveryPlan> plan = Optional.empty();
         Optional<Lsn> reached = Optional.empty();
         Optional<Duration> restoreDuration = Optional.empty();
+        BackupCatalog catalog = BackupCatalog.EMPTY;
         IsolatedServer server = scratchServer();
+        Recovery recovery = new Recovery(local, binaries, repository, server, progress);
         try (server) {
             Optional<ClusterHistory> history = identify(request.history(), location);
-            BackupCatalog catalog = listForRecovery(repository, location, history, progress);
+            catalog = listForRecovery(repository, location, history, progress);
             RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
             problems.addAll(planner.findMissingRetainedWal(location.settings()));
             if (problems.isEmpty() && !catalog.backups().isEmpty()) {
@@ -330,9 +338,8 @@ final class BackupTasks implements JobRunner {
             plan = Optional.of(plan(planner, request.target()));
             Map<String, String> parameters =
                     Map.of("archive_mode", "off", "fsync", "off", LIBRARIES, preloadLibraries(request.parameters()));
-            reached = Optional.of(new Recovery(local, binaries, repository, server, progress)
-                    .run(plan.get(), request.target(), 0, parameters)
-                    .end());
+            reached = Optional.of(
+                    recovery.run(plan.get(), request.target(), 0, parameters).end());
             checks.add("All file checksums match, and recovery reached "
                     + request.target().describe() + ".");
             server.adopt(false);
@@ -362,6 +369,7 @@ final class BackupTasks implements JobRunner {
         }
         // A canceled verification has found nothing.
         if (plan.isPresent() && !Thread.currentThread().isInterrupted()) {
+            commits.segments().tryMarkFirstDamaged(repository, catalog, recovery.suspectSegments());
             problems.addAll(VerificationMarks.record(repository, plan.get().backup(), startedAt, finding));
         }
         VerificationReport report = new VerificationReport(

@@ -10,6 +10,7 @@ import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.model.backup.ArchivedCommit;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.UnusableSegment;
 import dev.holdfast.model.backup.WalRange;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,19 +44,36 @@ final class CommitSampler {
 
     private final LocalServer local;
     private final PostgresBinaries binaries;
+    private final SegmentChecker segments;
     private final Map<Key, Optional<ArchivedCommit>> cache = new ConcurrentHashMap<>();
 
     CommitSampler(LocalServer local, PostgresBinaries binaries) {
         this.local = local;
         this.binaries = binaries;
+        this.segments = new SegmentChecker(local, this::open);
     }
 
-    /** Returns the catalog with its commits, and with an error for each segment that could not be read. */
-    BackupCatalog addCommits(BackupLocation location, Repository repository, BackupCatalog catalog)
+    SegmentChecker segments() {
+        return segments;
+    }
+
+    private ArchivedWal open(Repository repository, BackupCatalog catalog)
+            throws IOException, PostgresException, InterruptedException {
+        Path data = dataDirectoryOf(catalog.systemIdentifier().orElseThrow());
+        return new ArchivedWal(local, binaries, repository, data, catalog.segmentSize());
+    }
+
+    /** Returns the catalog with its commits, its unusable segments, and an error for each segment that was unreadable. */
+    BackupCatalog addCommits(BackupLocation location, Repository repository, BackupCatalog listed)
             throws InterruptedException {
+        if (listed.backups().isEmpty()) {
+            return listed;
+        }
+        BackupCatalog catalog = segments.check(location, repository, listed);
+        List<UnusableSegment> unusable = new ArrayList<>(catalog.unusable());
         List<ArchivedCommit> commits = new ArrayList<>();
         List<String> errors = new ArrayList<>();
-        for (WalRange range : catalog.backups().isEmpty() ? List.<WalRange>of() : catalog.walEnds()) {
+        for (WalRange range : catalog.walEnds()) {
             String database = catalog.systemIdentifier().orElseThrow();
             Key key = new Key(location.toString(), database, range.timeline(), range.lastSegment(), range.archivedAt());
             Optional<ArchivedCommit> cached = cache.get(key);
@@ -63,8 +81,14 @@ final class CommitSampler {
                 cached.ifPresent(commits::add);
             } else {
                 List<String> failures = new ArrayList<>();
-                Optional<ArchivedCommit> commit = findLastCommit(repository, catalog, range, failures);
+                List<String> unread = new ArrayList<>();
+                Optional<ArchivedCommit> commit = findLastCommit(repository, catalog, range, failures, unread);
                 commit.ifPresent(commits::add);
+                // If an earlier segment is readable, the fault is not this node's. Later WAL would hide it.
+                if (commit.isPresent()) {
+                    segments.tryMarkFirstDamaged(repository, catalog, unread.reversed())
+                            .ifPresent(unusable::add);
+                }
                 errors.addAll(failures);
                 if (cache.size() >= CACHE_CAPACITY) {
                     cache.clear();
@@ -74,27 +98,20 @@ final class CommitSampler {
                 }
             }
         }
-        return catalog.withCommits(commits, errors.stream().distinct().toList());
+        return catalog.withCommits(commits, errors.stream().distinct().toList()).withUnusable(unusable);
     }
 
     private Optional<ArchivedCommit> findLastCommit(
-            Repository repository, BackupCatalog catalog, WalRange range, List<String> errors)
+            Repository repository, BackupCatalog catalog, WalRange range, List<String> errors, List<String> unread)
             throws InterruptedException {
         LongFunction<String> names =
                 number -> BackupCatalog.segmentName(range.timeline(), number, catalog.segmentSize());
         Optional<ArchivedCommit> found = Optional.empty();
-        try (ArchivedWal wal = new ArchivedWal(
-                local,
-                binaries,
-                repository,
-                dataDirectoryOf(catalog.systemIdentifier().orElseThrow()),
-                catalog.segmentSize())) {
-            long segments = range.lastSegment() - range.firstSegment() + 1;
+        try (ArchivedWal wal = open(repository, catalog)) {
+            long count = range.lastSegment() - range.firstSegment() + 1;
             for (long back = 0;
-                    back < segments && found.isEmpty() && errors.size() < MAX_ERRORS_PER_RANGE;
-                    back = back < CONSECUTIVE_SEGMENTS
-                            ? back + 1
-                            : Math.max(back + 1, Math.min(2 * back, segments - 1))) {
+                    back < count && found.isEmpty() && errors.size() < MAX_ERRORS_PER_RANGE;
+                    back = back < CONSECUTIVE_SEGMENTS ? back + 1 : Math.max(back + 1, Math.min(2 * back, count - 1))) {
                 try {
                     // A record is not followed into a segment that could not be read.
                     long segment = range.lastSegment() - back;
@@ -109,6 +126,7 @@ final class CommitSampler {
                             .map(commit -> new ArchivedCommit(range.timeline(), commit.start(), commit.time()));
                 } catch (PostgresException e) {
                     errors.add(JobRunner.describe(e));
+                    unread.add(names.apply(range.lastSegment() - back));
                 }
             }
         } catch (IOException | PostgresException e) {

@@ -29,8 +29,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +46,9 @@ final class Recovery {
     static final long RESERVED_BYTES = 256L << 20;
 
     private static final int MAX_NAME_LENGTH = 130;
+
+    /** An invalid record can span segments, and PostgreSQL fetches its first one again before it gives up. */
+    private static final int SUSPECT_SEGMENTS = 4;
 
     /**
      * Serves exactly the planned files. PostgreSQL would otherwise continue on an ancestor timeline, and would treat a
@@ -63,6 +69,7 @@ final class Recovery {
     private final Repository repository;
     private final IsolatedServer server;
     private final Progress progress;
+    private final NavigableSet<String> suspects = new TreeSet<>();
 
     Recovery(
             LocalServer local,
@@ -83,6 +90,18 @@ final class Recovery {
      * @param summary a phrase that says where it ended
      */
     record Result(Lsn end, String summary) {}
+
+    /** Returns the names of the segments at which {@link #run} could not read on, in replay order. */
+    List<String> suspectSegments() {
+        return List.copyOf(suspects);
+    }
+
+    private void suspect(RecoveryPlan plan, long from) {
+        LongStream.range(from, from + SUSPECT_SEGMENTS)
+                .filter(segment -> plan.firstSegment() <= segment && segment <= plan.lastSegment())
+                .mapToObj(plan::segmentName)
+                .forEach(suspects::add);
+    }
 
     /**
      * Runs the recovery.
@@ -137,7 +156,12 @@ final class Recovery {
         }
         Lsn end = endOfRecovery();
         if (target.replaysAllWal()) {
-            requireEndOfArchive(plan, end);
+            try {
+                requireEndOfArchive(plan, end);
+            } catch (PostgresException e) {
+                suspect(plan, end.value() / plan.segmentSize());
+                throw e;
+            }
         }
         String summary = "LSN " + end
                 + (target.replaysAllWal()
@@ -155,8 +179,14 @@ final class Recovery {
         Instant time = target.time().get();
         progress.report("Looking for the last commit before the target");
         try (ArchivedWal wal = new ArchivedWal(local, binaries, repository, server.data(), plan.segmentSize())) {
-            return StopPoint.find(
-                    plan, time, segment -> wal.scan(plan::segmentName, segment, plan.lastSegment(), time));
+            return StopPoint.find(plan, time, segment -> {
+                try {
+                    return wal.scan(plan::segmentName, segment, plan.lastSegment(), time);
+                } catch (PostgresException e) {
+                    suspect(plan, segment);
+                    throw e;
+                }
+            });
         }
     }
 
@@ -267,6 +297,7 @@ final class Recovery {
         try {
             server.start(() -> monitor(plan));
         } catch (PostgresException e) {
+            currentSegment(plan).ifPresent(segment -> suspect(plan, segment - 1));
             String cause = ScriptOutput.read(server.directory().resolve("error"))
                     .orElseGet(() -> explain(plan, String.valueOf(e.getMessage())));
             throw new PostgresException("Recovery did not reach " + target.describe() + ". " + cause.strip(), e);
@@ -280,7 +311,7 @@ final class Recovery {
             return log;
         }
         return plan.missingSegment()
-                        .map(name -> "WAL segment " + name + " is missing from the archive. ")
+                        .map(name -> "WAL segment " + name + " is missing from the archive or unusable. ")
                         .orElse("The archive ends or is damaged before the target, or does not contain it; choose an"
                                 + " earlier target, or omit it to restore everything. ")
                 + "Server log: " + log;
@@ -291,16 +322,22 @@ final class Recovery {
             if (Files.getFileStore(server.directory()).getUsableSpace() < RESERVED_BYTES) {
                 throw new PostgresException("The disk of " + server.directory() + " is almost full.");
             }
-            String name =
-                    ScriptOutput.read(server.directory().resolve("current")).orElse("");
-            if (name.matches("[0-9A-F]{24}")) {
-                long done = WalFiles.segmentNumber(name, plan.segmentSize()) - plan.firstSegment();
+            Optional<Long> current = currentSegment(plan);
+            if (current.isPresent()) {
+                long done = current.get() - plan.firstSegment();
                 progress.report("Replaying WAL", Optional.of((int)
                         (100 * done / (plan.lastSegment() - plan.firstSegment() + 1))));
             }
         } catch (IOException e) {
             throw new PostgresException("Cannot monitor " + server.directory() + ": " + e, e);
         }
+    }
+
+    /** Returns the segment that the server asked for last. */
+    private Optional<Long> currentSegment(RecoveryPlan plan) throws IOException {
+        return ScriptOutput.read(server.directory().resolve("current"))
+                .filter(name -> name.matches("[0-9A-F]{24}"))
+                .map(name -> WalFiles.segmentNumber(name, plan.segmentSize()));
     }
 
     private Lsn endOfRecovery() throws PostgresException {

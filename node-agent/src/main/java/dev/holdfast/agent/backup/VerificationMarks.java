@@ -1,17 +1,17 @@
 package dev.holdfast.agent.backup;
 
+import dev.holdfast.agent.backup.storage.DamagedBackupException;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.backup.Backup;
-import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupDefect;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Records the result of a verification in the repository, where retention and later restores find it. */
+/** Records in the repository what reading a backup has shown, so that retention and later restores find it. */
 final class VerificationMarks {
 
     private static final int MAX_DETAIL_LENGTH = 500;
@@ -53,14 +53,29 @@ final class VerificationMarks {
             throws IOException, PostgresException, InterruptedException {
         String detail = "A verification failed: " + VisibleText.sanitize(finding.detail(), MAX_DETAIL_LENGTH);
         if (!finding.damaged().isEmpty()) {
-            BackupCatalog catalog = repository.list();
-            for (Backup damaged : finding.damaged().stream()
-                    .flatMap(label -> catalog.backup(label).stream())
-                    .toList()) {
-                mark(repository, damaged, BackupDefect.Kind.DAMAGED_FILES, detail);
-            }
+            markDamaged(repository, finding.damaged(), detail);
         } else if (!backup.corrupt()) {
             mark(repository, backup, BackupDefect.Kind.FAILED_VERIFICATION, detail);
+        }
+    }
+
+    /** Marks the backups that hold the damaged files as corrupt, and returns a sentence that says whether it could. */
+    static String recordDamage(Repository repository, DamagedBackupException damage) throws InterruptedException {
+        try {
+            markDamaged(
+                    repository, damage.labels(), VisibleText.sanitize(JobRunner.describe(damage), MAX_DETAIL_LENGTH));
+            return "It is now marked as corrupt, and the next attempt will not use it.";
+        } catch (IOException | PostgresException e) {
+            return "It cannot be marked as corrupt: " + JobRunner.describe(e);
+        }
+    }
+
+    private static void markDamaged(Repository repository, List<String> labels, String detail)
+            throws IOException, PostgresException, InterruptedException {
+        for (Backup backup : repository.list().backups()) {
+            if (labels.contains(backup.label())) {
+                mark(repository, backup, BackupDefect.Kind.DAMAGED_FILES, detail);
+            }
         }
     }
 

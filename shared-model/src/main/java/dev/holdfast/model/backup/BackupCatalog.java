@@ -1,5 +1,7 @@
 package dev.holdfast.model.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.model.postgres.Lsn;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +10,7 @@ import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The backups and archived WAL of one cluster, as listed from the repository.
@@ -18,6 +21,7 @@ import java.util.TreeSet;
  * @param histories the timelines whose history file is archived
  * @param commits the last commits that were read from the {@link #walEnds}; a listing alone has none
  * @param walErrors why segments at those ends could not be read
+ * @param unusable the segments in {@code wal} that recovery must not read; default none
  */
 public record BackupCatalog(
         Optional<String> systemIdentifier,
@@ -26,7 +30,8 @@ public record BackupCatalog(
         List<WalRange> wal,
         List<Timeline> histories,
         List<ArchivedCommit> commits,
-        List<String> walErrors) {
+        List<String> walErrors,
+        List<UnusableSegment> unusable) {
 
     public static final long DEFAULT_SEGMENT_SIZE = 16L << 20;
 
@@ -39,6 +44,7 @@ public record BackupCatalog(
         histories = List.copyOf(histories);
         commits = List.copyOf(commits);
         walErrors = List.copyOf(walErrors);
+        unusable = List.copyOf(requireNonNullElse(unusable, List.of()));
     }
 
     /** Creates a catalog whose WAL has not been read. */
@@ -48,16 +54,46 @@ public record BackupCatalog(
             List<Backup> backups,
             List<WalRange> wal,
             List<Timeline> histories) {
-        this(systemIdentifier, segmentSize, backups, wal, histories, List.of(), List.of());
+        this(systemIdentifier, segmentSize, backups, wal, histories, List.of(), List.of(), List.of());
     }
 
     public BackupCatalog withCommits(List<ArchivedCommit> read, List<String> errors) {
-        return new BackupCatalog(systemIdentifier, segmentSize, backups, wal, histories, read, errors);
+        return new BackupCatalog(systemIdentifier, segmentSize, backups, wal, histories, read, errors, unusable);
+    }
+
+    /** Returns a copy with these unusable segments, except those that the archive does not have. */
+    public BackupCatalog withUnusable(List<UnusableSegment> segments) {
+        List<UnusableSegment> archived = segments.stream()
+                .filter(each -> hasSegment(each.timeline(), each.segment()))
+                .distinct()
+                .toList();
+        return new BackupCatalog(systemIdentifier, segmentSize, backups, wal, histories, commits, walErrors, archived);
+    }
+
+    /** Returns whether the archive has the segment, usable or not. */
+    public boolean hasSegment(int timeline, long segment) {
+        return wal.stream().anyMatch(range -> range.contains(timeline, segment));
+    }
+
+    /** Returns the unusable segments in the history of a timeline. */
+    Stream<UnusableSegment> unusableIn(Timeline timeline) {
+        return unusable.stream().filter(each -> timeline.ownerOf(each.segment(), segmentSize) == each.timeline());
+    }
+
+    /** Returns each timeline start whose segment is archived and is the one that a recovery would read there. */
+    public List<Timeline.Start> archivedStarts() {
+        return histories.stream()
+                .flatMap(history -> history.lineage().stream()
+                        .skip(1)
+                        .filter(start -> history.ownerOf(segmentOf(start.at()), segmentSize) == start.timeline()))
+                .distinct()
+                .filter(start -> hasSegment(start.timeline(), segmentOf(start.at())))
+                .toList();
     }
 
     /**
      * Returns each range at whose end a recovery can run out of WAL, newest first: the listed ranges, and their parts
-     * before each fork.
+     * before each fork and each unusable segment.
      */
     public List<WalRange> walEnds() {
         List<WalRange> ends = new ArrayList<>(wal);
@@ -67,6 +103,13 @@ public record BackupCatalog(
                     .filter(range -> range.lastSegment() >= fork)
                     .ifPresent(range -> ends.add(
                             new WalRange(range.timeline(), range.firstSegment(), fork - 1, range.archivedAt())));
+        }
+        for (UnusableSegment each : unusable) {
+            wal.stream()
+                    .filter(range ->
+                            range.contains(each.timeline(), each.segment()) && range.firstSegment() < each.segment())
+                    .forEach(range -> ends.add(new WalRange(
+                            range.timeline(), range.firstSegment(), each.segment() - 1, range.archivedAt())));
         }
         ends.sort(Comparator.comparingInt(WalRange::timeline)
                 .thenComparingLong(WalRange::lastSegment)

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  *
  * @param timeline the timeline of the last segment
  * @param lastCommit the last commit in the segments; empty if they have none, or if it was not read
- * @param missingSegment the name of the first segment after the last one, if the archive has a gap there
+ * @param missingSegment the name of the first segment after the last one, if the archive has a gap there or that
+ *     segment is unusable
  */
 public record RecoveryPlan(
         Backup backup,

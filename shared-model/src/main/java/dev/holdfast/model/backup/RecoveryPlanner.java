@@ -235,13 +235,17 @@ public final class RecoveryPlanner {
     }
 
     private long firstMissingSegment(Backup backup, Timeline timeline) {
-        long segment = catalog.segmentOf(backup.startLsn());
+        long first = catalog.segmentOf(backup.startLsn());
+        long segment = first;
         for (Optional<WalRange> range = catalog.rangeOf(timeline, segment);
                 range.isPresent();
                 range = catalog.rangeOf(timeline, segment)) {
             segment = lastSegmentInHistory(timeline, range.get()) + 1;
         }
-        return segment;
+        return catalog.unusableIn(timeline)
+                .mapToLong(UnusableSegment::segment)
+                .filter(unusable -> unusable >= first)
+                .reduce(segment, Math::min);
     }
 
     /** A former primary may have archived WAL beyond the point at which the next timeline began. */
@@ -255,6 +259,7 @@ public final class RecoveryPlanner {
     /** A history file also proves that WAL existed up to the start of its timeline. */
     private boolean hasWalAfter(Timeline timeline, long segment) {
         return catalog.segmentOf(timeline.lineage().getLast().at()) > segment
+                || catalog.unusableIn(timeline).anyMatch(unusable -> unusable.segment() == segment)
                 || catalog.backups().stream()
                         .anyMatch(backup -> timeline.descendsFrom(backup) && catalog.lastSegmentOf(backup) >= segment)
                 || catalog.wal().stream().anyMatch(range -> {
@@ -276,13 +281,26 @@ public final class RecoveryPlanner {
     }
 
     private String describeMissingOwnWal(Backup backup, Timeline timeline) {
-        return "Backup %s cannot be restored, because its own WAL segment %s is missing from the archive."
-                .formatted(backup.label(), catalog.segmentName(timeline, firstMissingSegment(backup, timeline)));
+        return "Backup %s cannot be restored, because its own WAL segment %s."
+                .formatted(
+                        backup.label(),
+                        describeSegment(catalog.segmentName(timeline, firstMissingSegment(backup, timeline))));
     }
 
-    private static String describeGap(RecoveryPlan plan) {
-        return "WAL segment %s is missing from the archive, so recovery cannot pass LSN %s."
-                .formatted(plan.missingSegment().orElseThrow(), plan.endLsn());
+    private String describeGap(RecoveryPlan plan) {
+        return "WAL segment %s, so recovery cannot pass LSN %s."
+                .formatted(describeSegment(plan.missingSegment().orElseThrow()), plan.endLsn());
+    }
+
+    private String describeSegment(String name) {
+        return name + " "
+                + catalog.unusable().stream()
+                        .filter(each -> BackupCatalog.segmentName(
+                                        each.timeline(), each.segment(), catalog.segmentSize())
+                                .equals(name))
+                        .map(UnusableSegment::reason)
+                        .findFirst()
+                        .orElse("is missing from the archive");
     }
 
     private UnrecoverableTargetException outsideWindow(RecoveryTarget target, String position) {

@@ -64,6 +64,28 @@ class RecoveryPlannerTest {
     }
 
     @Test
+    void unusableSegmentIsAGapEvenAtTheEndOfTheArchive() throws Exception {
+        BackupCatalog catalog =
+                Catalogs.catalog(BACKUPS, List.of(wal(1, 1, 9))).withUnusable(List.of(UnusableSegment.damaged(1, 9)));
+        RecoveryPlanner planner = new RecoveryPlanner(catalog);
+
+        assertThat(catalog.walEnds()).extracting(WalRange::lastSegment).containsExactly(9L, 8L);
+        assertThatThrownBy(() -> planner.plan(LATEST, true))
+                .hasMessageContaining("000000010000000000000009 is damaged");
+        assertThat(planner.plan(LATEST.withLsn(Optional.of(within(8))), false).lastSegment())
+                .isEqualTo(8);
+    }
+
+    @Test
+    void unusableSegmentBeforeBackupOrAfterForkDoesNotMatter() throws Exception {
+        Timeline second = Catalogs.timeline(Optional.empty(), 8);
+        BackupCatalog catalog = Catalogs.catalog(BACKUPS, List.of(wal(1, 1, 9), wal(2, 8, 10)), second)
+                .withUnusable(List.of(UnusableSegment.damaged(1, 5), UnusableSegment.damaged(1, 8)));
+
+        assertThat(planner(catalog, second).plan(LATEST, true).lastSegment()).isEqualTo(10);
+    }
+
+    @Test
     void backupNeedsOnlyItsOwnWalToBeRestorable() throws Exception {
         RecoveryPlanner planner = planner(BACKUPS, List.of(wal(1, 1, 3), wal(1, 5, 5)));
 

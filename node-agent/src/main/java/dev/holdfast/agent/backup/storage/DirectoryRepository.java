@@ -17,6 +17,7 @@ import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.Shell;
 import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.backup.UnusableSegment;
 import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.postgres.Lsn;
@@ -24,6 +25,7 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,7 +61,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <pre>
  * basebackup/CLUSTER/database.json
- *                    wal/NAME.gz
+ *                    wal/NAME.{gz,damaged}
  *                    backups/LABEL/{backup.json,manifest,data/}
  * </pre>
  *
@@ -79,6 +81,8 @@ final class DirectoryRepository implements Repository {
 
     /** Takes the place of a checksum in the manifest, whose lines are a checksum, a space and a path. */
     private static final String DIRECTORY = "directory";
+
+    private static final Pattern MANIFEST_LINE = Pattern.compile("\\w+ [^\\x00\\uFFFD]+");
 
     private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(10);
 
@@ -165,7 +169,9 @@ final class DirectoryRepository implements Repository {
         backups.sort(Comparator.comparingInt(Backup::timeline).thenComparing(Backup::startLsn));
         List<WalRange> ranges = new ArrayList<>();
         List<Timeline> timelines = new ArrayList<>();
+        List<UnusableSegment> damaged = new ArrayList<>();
         for (String name : names(wal())) {
+            WalFiles.markedBy(name, database.segmentSize()).ifPresent(damaged::add);
             Matcher segment = SEGMENT.matcher(name);
             if (segment.matches()) {
                 Instant archivedAt =
@@ -178,7 +184,8 @@ final class DirectoryRepository implements Repository {
             }
         }
         return new BackupCatalog(
-                Optional.of(database.systemIdentifier()), database.segmentSize(), backups, ranges, timelines);
+                        Optional.of(database.systemIdentifier()), database.segmentSize(), backups, ranges, timelines)
+                .withUnusable(damaged);
     }
 
     /** Reads the description of a backup, and compares it with the files that exist. */
@@ -358,39 +365,68 @@ final class DirectoryRepository implements Repository {
 
     @Override
     public void restore(Backup backup, Path target, Progress progress) throws IOException, PostgresException {
-        Path source = directoryOf(backup.label()).resolve("data");
-        long copied = 0;
-        try (BufferedReader lines = Files.newBufferedReader(source.resolveSibling("manifest"))) {
+        readFiles(backup, Optional.of(target), progress);
+    }
+
+    @Override
+    public void verifyFiles(Backup backup) throws IOException, PostgresException {
+        readFiles(backup, Optional.empty(), (_, _) -> {});
+    }
+
+    /** Compares each file with the manifest, and copies it to the target if there is one. */
+    private void readFiles(Backup backup, Optional<Path> target, Progress progress)
+            throws IOException, PostgresException {
+        Path source = directoryOf(backup.label()).resolve("data").normalize();
+        long read = 0;
+        // Unlike Files.newBufferedReader, this reader does not fail on bytes that are not UTF-8.
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(
+                Files.newInputStream(source.resolveSibling("manifest")), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String[] fields = line.split(" ", 2);
-                Path copy = target.resolve(fields[fields.length - 1]).normalize();
-                if (fields.length < 2 || !copy.startsWith(target)) {
+                if (!MANIFEST_LINE.matcher(line).matches()
+                        || !source.resolve(fields[1]).normalize().startsWith(source)) {
                     throw damaged(backup, "its manifest is malformed");
                 }
+                Path file = source.resolve(fields[1]).normalize();
+                Optional<Path> copy = target.map(directory -> directory.resolve(source.relativize(file)));
                 if (fields[0].equals(DIRECTORY)) {
-                    binaries.createDirectory(copy);
+                    if (copy.isPresent()) {
+                        binaries.createDirectory(copy.get());
+                    }
                     continue;
                 }
-                Path file = source.resolve(fields[1]);
                 if (Files.notExists(file)) {
                     throw damaged(backup, fields[1] + " is missing");
                 }
-                Files.createFile(
-                        copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-                DurableFile.copyOwner(target, copy);
                 try (OutputStream output =
-                        Files.newOutputStream(copy, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+                        copy.isPresent() ? create(copy.get(), target.orElseThrow()) : OutputStream.nullOutputStream()) {
                     if (!Checksums.copy(file, output, ALGORITHM).equals(fields[0])) {
                         throw damaged(backup, "the checksum of " + fields[1] + " is wrong");
                     }
                 }
-                copied += Files.size(copy);
+                read += Files.size(file);
                 progress.report("Copying files from backup " + backup.label(), Optional.of((int)
-                        (100 * copied / backup.databaseBytes())));
+                        (100 * read / backup.databaseBytes())));
             }
         }
-        if (copied != backup.databaseBytes()) {
+        if (read != backup.databaseBytes()) {
             throw damaged(backup, "its manifest is incomplete");
+        }
+    }
+
+    private static OutputStream create(Path file, Path owner) throws IOException {
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        DurableFile.copyOwner(owner, file);
+        return Files.newOutputStream(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    @Override
+    public void markSegment(String name, boolean damaged) throws IOException {
+        Path mark = wal().resolve(name + WalFiles.DAMAGE_MARK);
+        if (damaged) {
+            DurableFile.write(mark, "");
+        } else {
+            DurableFile.delete(mark);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.backup.storage;
 
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.DataDirectory;
@@ -18,12 +19,12 @@ import dev.holdfast.model.backup.PgBackRestOptions;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.Shell;
 import dev.holdfast.model.backup.Timeline;
-import dev.holdfast.model.backup.WalRange;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,8 +54,6 @@ final class PgBackRestRepository implements Repository {
 
     private static final Logger log = LoggerFactory.getLogger(PgBackRestRepository.class);
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
-    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{16}/([0-9A-F]{24})-[0-9a-f]{40}(\\.\\w+)?");
-    private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
     private static final Pattern LABEL = Pattern.compile("\\d{8}-\\d{6}F(_\\d{8}-\\d{6}[DI])?");
     private static final Pattern MANIFEST = Pattern.compile("backup\\.manifest(\\.copy)?");
     private static final Pattern ARCHIVE_ID = Pattern.compile("[0-9.]+-\\d+");
@@ -65,7 +63,6 @@ final class PgBackRestRepository implements Repository {
     /** A listing is a single line of JSON, with an entry for each of possibly millions of segments. */
     private static final Pattern LINE_OR_ENTRY = Pattern.compile("\n|\\},");
 
-    private static final Pattern LISTED_FILE = Pattern.compile("\"([^\"]+)\":\\{\"type\":\"file\".*\"time\":(\\d+)");
     private static final Pattern PERCENT = Pattern.compile(", (\\d+)\\.\\d+%\\)");
     private static final Pattern LOG_PREFIX = Pattern.compile("^(P\\d+ +)?(ERROR|WARN|INFO|DETAIL): ");
 
@@ -77,12 +74,21 @@ final class PgBackRestRepository implements Repository {
     /** Ends a listing that hangs on a network file system. S3 needs one request for every 256 segments. */
     private static final Duration LISTING_TIMEOUT = Duration.ofHours(6);
 
+    /** With asynchronous archiving, a segment counts as missing this long after a later one was uploaded. */
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Duration UPLOAD_POLL_INTERVAL = Duration.ofSeconds(1);
+
     /** The timeout of the job applies instead. */
     private static final Duration UNLIMITED = Duration.ofDays(365);
 
     /** Wraps {@code pgbackrest --no-config repo-put PATH}. pgBackRest prefers the copy to an incomplete result. */
     private static final String PUT_FROM_COPY =
             "\"$0\" \"$1\" repo-get --raw --log-level-console=off \"$3.copy\" | \"$0\" \"$@\" --raw";
+
+    private static final String INVALID_OPTION = "[031]";
+
+    private static final String PUT_EMPTY = "exec \"$0\" \"$@\" </dev/null";
 
     private static final int MAX_ERROR_LENGTH = 1500;
     private static final int MAX_DEFAULT_PROCESSES = 4;
@@ -92,18 +98,24 @@ final class PgBackRestRepository implements Repository {
     private final EngineSettings settings;
     private final PostgresBinaries binaries;
     private final HistoryCache histories;
+    private final Poller poller;
+    private final InstantSource clock;
 
     PgBackRestRepository(
             String executable,
             BackupLocation location,
             EngineSettings settings,
             PostgresBinaries binaries,
-            HistoryCache histories) {
+            HistoryCache histories,
+            Poller poller,
+            InstantSource clock) {
         this.executable = executable;
         this.location = location;
         this.settings = settings;
         this.binaries = binaries;
         this.histories = histories;
+        this.poller = poller;
+        this.clock = clock;
     }
 
     @Override
@@ -137,38 +149,52 @@ final class PgBackRestRepository implements Repository {
                 .toList();
         String archive = archivePath(database);
         long segmentSize = segmentSize(backups);
-        List<WalRange> ranges = new ArrayList<>();
-        Map<String, String> historyFiles = new TreeMap<>();
-        List<String> listing =
-                List.of("repo-ls", "--recurse", "--sort=asc", "--output=json", "--log-level-console=error", archive);
-        run(List.of(), listing, LISTING_TIMEOUT, entry -> {
-            Matcher file = LISTED_FILE.matcher(entry);
-            if (file.find()) {
-                Matcher segment = SEGMENT.matcher(file.group(1));
-                if (segment.matches()) {
-                    WalFiles.addSegment(
-                            ranges,
-                            segment.group(1),
-                            Instant.ofEpochSecond(Long.parseLong(file.group(2))),
-                            segmentSize);
-                } else if (HISTORY.matcher(file.group(1)).matches()) {
-                    historyFiles.put(file.group(1), file.group());
-                }
-            }
-        });
+        List<Backup> listed =
+                backups.stream().map(PgBackRestRepository::toBackup).toList();
+        PgBackRestArchive wal = listWal(archive, segmentSize, listed);
         List<Timeline> timelines = new ArrayList<>();
-        for (var file : historyFiles.entrySet()) {
+        for (var file : wal.historyFiles().entrySet()) {
             String path = archive + "/" + file.getKey();
             timelines.add(histories.get(
                     location + " " + archive + " " + file.getValue(),
                     () -> WalFiles.timeline(file.getKey(), query("repo-get", path))));
         }
         return new BackupCatalog(
-                Optional.of(database.path("system-id").asString()),
-                segmentSize,
-                checkFiles(backups.stream().map(PgBackRestRepository::toBackup).toList()),
-                ranges,
-                timelines);
+                        Optional.of(database.path("system-id").asString()),
+                        segmentSize,
+                        checkFiles(listed),
+                        wal.ranges(),
+                        timelines)
+                .withUnusable(wal.damaged());
+    }
+
+    /** Asynchronous uploads finish in any order, so this waits for a segment that has only just been overtaken. */
+    private PgBackRestArchive listWal(String path, long segmentSize, List<Backup> backups)
+            throws IOException, PostgresException, InterruptedException {
+        List<String> listing =
+                List.of("repo-ls", "--recurse", "--sort=asc", "--output=json", "--log-level-console=error", path);
+        PgBackRestArchive wal = new PgBackRestArchive(segmentSize);
+        while (true) {
+            Instant startedAt = clock.instant();
+            run(List.of(), listing, LISTING_TIMEOUT, wal::add);
+            // A segment that arrived during a long listing is newer than its start.
+            if (!archivesAsynchronously()
+                    || wal.lastOvertakenAt(backups)
+                            .filter(startedAt.minus(UPLOAD_TIMEOUT)::isBefore)
+                            .filter(clock.instant().plus(UPLOAD_TIMEOUT)::isAfter)
+                            .isEmpty()) {
+                return wal;
+            }
+            poller.sleep(UPLOAD_POLL_INTERVAL);
+            wal = wal.repeat();
+        }
+    }
+
+    private boolean archivesAsynchronously() {
+        return location.settings()
+                .pgbackrest()
+                .filter(PgBackRestOptions::archiveAsync)
+                .isPresent();
     }
 
     /** {@code info} reports a stanza that has lost its index in the same way as one that is being created. */
@@ -307,10 +333,7 @@ final class PgBackRestRepository implements Repository {
         StringBuilder script = new StringBuilder(exports(settings.data()));
         // With this option in the server's environment, pgBackRest would drop WAL and report success.
         script.append("unset PGBACKREST_ARCHIVE_PUSH_QUEUE_MAX\nmode=--no-archive-async\n");
-        if (location.settings()
-                .pgbackrest()
-                .filter(PgBackRestOptions::archiveAsync)
-                .isPresent()) {
+        if (archivesAsynchronously()) {
             // The asynchronous process uploads exactly the files that are marked as ready in the data directory. The
             // agent also archives files of a former primary, which are elsewhere, or only some of those.
             script.append("if [ \"$1\" = \"pg_wal/$2\" ] && [ -e \"pg_wal/archive_status/$2.ready\" ]")
@@ -403,41 +426,65 @@ final class PgBackRestRepository implements Repository {
             transfer(List.of(), arguments, "Copying files from backup " + backup.label(), progress);
         } catch (PostgresException e) {
             progress.report("Looking for damaged files");
-            List<String> damaged = findDamagedFiles(backup);
-            if (damaged.isEmpty()) {
-                throw e;
-            }
-            List<String> holders = Stream.concat(Stream.of(backup.label()), backup.dependsOn().stream())
-                    .filter(label -> damaged.stream().anyMatch(finding -> finding.contains(label + "/")))
-                    .toList();
-            DamagedBackupException failure =
-                    new DamagedBackupException(backup.label(), holders, String.join("; ", damaged));
-            failure.initCause(e);
-            throw failure;
+            // A restore that cannot decompress a file does not name it.
+            DamagedBackupException damage = verify(backup).damage().orElseThrow(() -> e);
+            damage.initCause(e);
+            throw damage;
         }
     }
 
-    /** A restore that cannot decompress a file does not name it. {@code verify} does, but exits with 0. */
-    private List<String> findDamagedFiles(Backup backup) throws IOException, PostgresException, InterruptedException {
-        Pattern finding = Pattern.compile("(invalid checksum|invalid size|file missing|invalid result) '?.*");
-        List<String> damaged = new ArrayList<>();
-        run(List.of("nice"), List.of("verify", "--log-level-console=detail"), UNLIMITED, line -> {
-            Matcher matcher = finding.matcher(line);
-            boolean isRelevant = Stream.concat(Stream.of(backup.label()), backup.dependsOn().stream())
-                    .anyMatch(label -> line.contains(label + "/"));
-            if (isRelevant && matcher.find() && damaged.size() < 5) {
-                damaged.add(matcher.group());
+    @Override
+    public void verifyFiles(Backup backup) throws IOException, PostgresException, InterruptedException {
+        if (verify(backup).isValid()) {
+            return;
+        }
+        // A file whose download failed also counts as invalid, so one result is not enough.
+        PgBackRestVerification repeated = verify(backup);
+        if (repeated.damage().isPresent()) {
+            throw repeated.damage().get();
+        }
+        if (!repeated.isValid()) {
+            throw failure("verify", "it did not check backup " + backup.label());
+        }
+    }
+
+    private PgBackRestVerification verify(Backup backup) throws IOException, PostgresException, InterruptedException {
+        PgBackRestVerification result = new PgBackRestVerification(backup);
+        List<String> arguments = List.of(
+                "verify", "--output=text", "--verbose", "--process-max=" + processes(), "--log-level-console=detail");
+        try {
+            List<String> oneBackup = Stream.concat(arguments.stream(), Stream.of("--set=" + backup.label()))
+                    .toList();
+            run(List.of("nice"), oneBackup, UNLIMITED, result::add);
+        } catch (PostgresException e) {
+            if (!String.valueOf(e.getMessage()).contains(INVALID_OPTION)) {
+                throw e;
             }
-        });
-        return damaged;
+            // Older releases can only read the whole stanza.
+            run(List.of("nice"), arguments, UNLIMITED, result::add);
+        }
+        return result;
+    }
+
+    @Override
+    public void markSegment(String name, boolean damaged) throws IOException, PostgresException, InterruptedException {
+        String mark = directoryOf(name) + "/" + name + WalFiles.DAMAGE_MARK;
+        if (damaged) {
+            run(List.of("sh", "-c", PUT_EMPTY), List.of("repo-put", "--raw", mark), QUERY_TIMEOUT, _ -> {});
+        } else {
+            query("repo-rm", mark);
+        }
+    }
+
+    private String directoryOf(String segment) throws IOException, PostgresException, InterruptedException {
+        return archivePath(currentDatabase(info())) + "/" + segment.substring(0, 16);
     }
 
     /** {@code archive-get} does not compare a segment with the checksum in its file name. */
     @Override
     public void verifySegment(String name, Path fetched) throws IOException, PostgresException, InterruptedException {
         String expected = name + "-" + Checksums.of(fetched, "SHA-1");
-        String directory = archivePath(currentDatabase(info())) + "/" + name.substring(0, 16);
-        if (query("repo-ls", "--filter=^" + expected, directory).isBlank()) {
+        if (query("repo-ls", "--filter=^" + expected, directoryOf(name)).isBlank()) {
             throw new PostgresException("WAL segment " + name + " is damaged: its checksum is wrong");
         }
     }

@@ -66,7 +66,8 @@ public final class Repositories {
             return new DirectoryRepository(root, location.cluster(), local, binaries, clock);
         }
         requirePgBackRest();
-        return new PgBackRestRepository(pgbackrest, location, local.settings(), binaries, histories);
+        return new PgBackRestRepository(
+                pgbackrest, location, local.settings(), binaries, histories, local.poller(), clock);
     }
 
     /** To the other engine, the directory would look like an empty repository. */

@@ -28,7 +28,7 @@ public interface Repository {
     /** The annotation of a backup that was taken with data checksums enabled, so that its pages were checked. */
     String PAGES_CHECKED = "holdfast-pages-checked";
 
-    /** The annotation with the defect that the last verification found: its kind, a space and its detail. */
+    /** The annotation with the defect that a job found when it read the backup: its kind, a space and its detail. */
     String DEFECT = "holdfast-defect";
 
     /** Returns the value of a {@link #DEFECT} annotation. */
@@ -89,6 +89,17 @@ public interface Repository {
      */
     void restore(Backup backup, Path target, Progress progress)
             throws IOException, PostgresException, InterruptedException;
+
+    /**
+     * Reads every file of a backup, and compares it with its checksum.
+     *
+     * @throws DamagedBackupException if a file is missing or its checksum is wrong
+     * @throws PostgresException if the result is unknown
+     */
+    void verifyFiles(Backup backup) throws IOException, PostgresException, InterruptedException;
+
+    /** Sets or removes the mark for which {@link #list} reports a segment as damaged. The segment is not changed. */
+    void markSegment(String name, boolean damaged) throws IOException, PostgresException, InterruptedException;
 
     /** Fails if a segment that {@link #restoreScript} has fetched differs from the one that was archived. */
     void verifySegment(String name, Path fetched) throws IOException, PostgresException, InterruptedException;

@@ -5,16 +5,38 @@ import dev.holdfast.agent.postgres.wal.TimelineHistory;
 import dev.holdfast.agent.postgres.wal.WalDirectory;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.Timeline;
+import dev.holdfast.model.backup.UnusableSegment;
 import dev.holdfast.model.backup.WalRange;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Converts the files of a WAL archive to the entries of a catalog. */
 public final class WalFiles {
 
     private static final int FIELD_DIGITS = 8;
 
+    /** The suffix of an empty file next to a damaged segment. Retention deletes both, and pgBackRest ignores it. */
+    static final String DAMAGE_MARK = ".damaged";
+
+    private static final Pattern MARKED =
+            Pattern.compile("(?:[0-9A-F]{16}/)?([0-9A-F]{24})" + Pattern.quote(DAMAGE_MARK));
+
     private WalFiles() {}
+
+    /** Returns the segment that the file marks as damaged, or empty for any other file. */
+    static Optional<UnusableSegment> markedBy(String file, long segmentSize) {
+        Matcher mark = MARKED.matcher(file);
+        return mark.matches() ? Optional.of(damaged(mark.group(1), segmentSize)) : Optional.empty();
+    }
+
+    /** Returns the segment with this name as a damaged one. */
+    public static UnusableSegment damaged(String name, long segmentSize) {
+        return UnusableSegment.damaged(
+                Math.toIntExact(WalDirectory.timelineOf(name)), segmentNumber(name, segmentSize));
+    }
 
     /** Returns the number of the segment with this name. */
     public static long segmentNumber(String name, long segmentSize) {

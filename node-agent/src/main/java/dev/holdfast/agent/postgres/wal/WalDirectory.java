@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres.wal;
 
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.BackupCatalog;
+import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.WalPosition;
@@ -168,6 +169,25 @@ public final class WalDirectory {
         ByteBuffer address = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
         WalReader.fill(channel, address, offset + PAGE_ADDRESS_OFFSET);
         return address.getLong(0) == segmentStart + offset;
+    }
+
+    /**
+     * Returns the checksum of the record with which a timeline began, which tells apart two servers that took the same
+     * ID. Empty if its segment is missing or has no such record at that LSN.
+     *
+     * @throws PostgresException if the segment cannot be read
+     */
+    public Optional<Integer> readTimelineSwitch(Timeline.Start start, long segmentSize) throws PostgresException {
+        return readTimelineSwitch(directory, start, segmentSize);
+    }
+
+    /** Like {@link #readTimelineSwitch(Timeline.Start, long)}, for any directory with segments. */
+    public static Optional<Integer> readTimelineSwitch(Path segments, Timeline.Start start, long segmentSize)
+            throws PostgresException {
+        String name = segmentName(start.timeline(), start.at().value(), segmentSize);
+        return Files.notExists(segments.resolve(name))
+                ? Optional.empty()
+                : WalReader.readSwitch(segments, name, start.at(), start.timeline());
     }
 
     /** Returns whether a complete record starts at the position. */

@@ -38,6 +38,13 @@ final class WalReader implements AutoCloseable {
 
     private static final int XLOG_SWITCH = 0x40;
 
+    private static final int XLOG_CHECKPOINT_SHUTDOWN = 0x00;
+
+    private static final int XLOG_END_OF_RECOVERY = 0x90;
+
+    /** In both of those records, the new and the previous timeline follow a short data header and eight bytes. */
+    private static final int TIMELINES_OFFSET = RECORD_HEADER_SIZE + 2 + Long.BYTES;
+
     private static final int RM_XACT_ID = 1;
 
     private static final int XACT_OPMASK = 0x70;
@@ -135,6 +142,16 @@ final class WalReader implements AutoCloseable {
     /** Returns whether the page that ends at or contains {@code end} is filled that far, possibly by part of a record. */
     static boolean isWrittenUpTo(Path directory, List<String> segments, Lsn end) throws PostgresException {
         return withReader(directory, segments, reader -> reader.isWritten(end.value() - 1));
+    }
+
+    /** Returns the checksum of the record at the position, if that record switches to the timeline. */
+    static Optional<Integer> readSwitch(Path directory, String segment, Lsn at, int timeline) throws PostgresException {
+        return withReader(
+                directory,
+                List.of(segment),
+                reader -> reader.nextRecord(at.value(), Optional.empty())
+                        .filter(record -> record.startsTimeline(timeline))
+                        .map(record -> record.prefix().getInt(CHECKSUM_OFFSET)));
     }
 
     /** Implements {@link SegmentScan#of}. */
@@ -259,6 +276,14 @@ final class WalReader implements AutoCloseable {
             } while (id != DATA_SHORT && id != DATA_LONG);
             long micros = prefix.getLong(offset + (kind == PREPARE ? PREPARED_AT_OFFSET : 0));
             return Optional.of(POSTGRES_EPOCH.plus(micros, ChronoUnit.MICROS));
+        }
+
+        boolean startsTimeline(int timeline) {
+            int kind = info & 0xF0;
+            return resourceManager == RM_XLOG_ID
+                    && (kind == XLOG_CHECKPOINT_SHUTDOWN || kind == XLOG_END_OF_RECOVERY)
+                    && prefix.getInt(TIMELINES_OFFSET) == timeline
+                    && prefix.getInt(TIMELINES_OFFSET + Integer.BYTES) != timeline;
         }
 
         boolean isCommit() {
