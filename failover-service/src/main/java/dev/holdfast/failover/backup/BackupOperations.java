@@ -219,10 +219,33 @@ public final class BackupOperations {
                 BACKUP_DELETION, cluster, new JobAction.DeleteBackups(labels), step(DELETE_BACKUPS, Optional.empty()));
     }
 
+    /** Returns whether a restore may be reading the cluster's backups. It can name them by their stanza. */
     static boolean isBeingRestored(StateView view, ClusterId cluster) {
+        List<BackupLocation> own = repositories(view.cluster(cluster).flatMap(BackupOperations::location));
         return view.activeOperations().stream()
-                .anyMatch(other -> other.type().equals(RESTORE)
-                        && cluster.value().equals(other.parameters().get(RESTORE_SOURCE)));
+                .filter(operation -> operation.type().equals(RESTORE))
+                .anyMatch(restore -> {
+                    ClusterId source =
+                            new ClusterId(String.valueOf(restore.parameters().get(RESTORE_SOURCE)));
+                    return source.equals(cluster)
+                            || repositories(sourceLocation(
+                                            view, restore.subject().cluster().orElseThrow(), source))
+                                    .stream()
+                                    .anyMatch(read -> own.stream().anyMatch(read::isSameAs));
+                });
+    }
+
+    private static List<BackupLocation> repositories(Optional<BackupLocation> location) {
+        return location.map(BackupLocation::all).orElse(List.of());
+    }
+
+    /** Returns where a restore of the cluster finds the source's backups; empty if neither declares a repository. */
+    public static Optional<BackupLocation> sourceLocation(StateView view, ClusterId cluster, ClusterId source) {
+        return view.cluster(source)
+                .flatMap(BackupOperations::location)
+                .or(() -> view.cluster(cluster)
+                        .flatMap(BackupOperations::location)
+                        .map(own -> own.ofCluster(source)));
     }
 
     /** Throws {@code validation-failed} if the target's fields contradict each other. */

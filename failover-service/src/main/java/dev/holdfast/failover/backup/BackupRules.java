@@ -71,10 +71,7 @@ final class BackupRules implements OperationRules<StepCall> {
             case BackupOperations.TAKE_BACKUP -> onPrimary(step, "Taking a backup.", BackupOperations.actionOf(graph));
             case BackupOperations.RELEASE_SNAPSHOT ->
                 onPrimary(step, "Removing the snapshot's name.", BackupOperations.actionOf(graph));
-            case BackupOperations.APPLY_RETENTION ->
-                onPrimary(step, "Deleting expired backups and WAL.", new JobAction.ApplyRetention(now))
-                        .withSkipReason(Optional.of("A restore is reading the repository.")
-                                .filter(_ -> isBeingRestored));
+            case BackupOperations.APPLY_RETENTION -> applyRetention(step);
             case BackupOperations.DELETE_BACKUPS ->
                 onPrimary(step, "Deleting backups.", BackupOperations.actionOf(graph));
             case BackupOperations.VERIFY ->
@@ -101,6 +98,19 @@ final class BackupRules implements OperationRules<StepCall> {
     @Override
     public String describeSuccess() {
         return graph.steps().stream().map(OperationStep::detail).collect(Collectors.joining(" "));
+    }
+
+    /** Retention first reads a whole backup, so a restore can start long after this step. */
+    private PolledStep applyRetention(OperationStep step) {
+        PolledStep retention = onPrimary(step, "Deleting expired backups and WAL.", new JobAction.ApplyRetention(now));
+        if (!isBeingRestored) {
+            return retention;
+        }
+        String reason = "A restore is reading the repository.";
+        List<Node> nodes = cluster.map(ClusterSnapshot::nodes).orElse(List.of());
+        return retention
+                .withSkipReason(Optional.of(reason))
+                .withCall(() -> jobs.cancel(nodes, jobId(step)).map(_ -> new StepResult(StepState.SKIPPED, reason)));
     }
 
     private PolledStep onPrimary(OperationStep step, String detail, JobAction action) {

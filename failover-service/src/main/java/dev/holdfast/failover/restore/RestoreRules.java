@@ -54,6 +54,7 @@ final class RestoreRules implements OperationRules<StepCall> {
     private final RestoreParameters parameters;
     private final Optional<ClusterSnapshot> cluster;
     private final Optional<ClusterSnapshot> source;
+    private final Optional<BackupLocation> sourceLocation;
 
     RestoreRules(RestoreClients clients, StateView view, StepGraph graph, StepCalls calls) {
         this.clients = clients;
@@ -64,6 +65,7 @@ final class RestoreRules implements OperationRules<StepCall> {
         this.cluster = view.clusterSnapshot(id)
                 .filter(found -> found.cluster().settings().postgresql().isPresent());
         this.source = id.equals(parameters.source()) ? cluster : view.clusterSnapshot(parameters.source());
+        this.sourceLocation = BackupOperations.sourceLocation(view, id, parameters.source());
     }
 
     @Override
@@ -227,8 +229,7 @@ final class RestoreRules implements OperationRules<StepCall> {
     private Optional<StepResult> recover(Node node) {
         Cluster declared = cluster.orElseThrow().cluster();
         Optional<BackupLocation> own = BackupOperations.location(declared);
-        Optional<BackupLocation> location = sourceLocation();
-        if (location.isEmpty()) {
+        if (sourceLocation.isEmpty()) {
             return PolledStep.failed("postgresql.backup was removed during the restore.");
         }
         JobAction action = new JobAction.StageRestore(
@@ -237,7 +238,8 @@ final class RestoreRules implements OperationRules<StepCall> {
                 own,
                 declared.settings().postgresql().orElseThrow().parameters(),
                 source.flatMap(BackupOperations::history).map(known -> known.identifiedBy(otherSourceIdentifier())));
-        return JobClient.toResult(node, clients.jobs().run(node, recoveryJob(), location.get(), action, LONG_TIMEOUT));
+        return JobClient.toResult(
+                node, clients.jobs().run(node, recoveryJob(), sourceLocation.get(), action, LONG_TIMEOUT));
     }
 
     /** The restoring agent reads the system identifier of its own cluster itself. */
@@ -252,17 +254,9 @@ final class RestoreRules implements OperationRules<StepCall> {
                 .flatMap(AgentReport::systemIdentifier);
     }
 
-    private Optional<BackupLocation> sourceLocation() {
-        return source.map(ClusterSnapshot::cluster)
-                .flatMap(BackupOperations::location)
-                .or(() -> cluster.map(ClusterSnapshot::cluster)
-                        .flatMap(BackupOperations::location)
-                        .map(own -> own.ofCluster(parameters.source())));
-    }
-
     private PreviewSteps preview(Node node) {
         return new PreviewSteps(
-                clients.jobs(), graph.operation(), cluster.orElseThrow().cluster(), node, sourceLocation());
+                clients.jobs(), graph.operation(), cluster.orElseThrow().cluster(), node, sourceLocation);
     }
 
     /** Succeeds only when the agent has confirmed the deletion, and waits for an agent that is restarting. */
