@@ -19,7 +19,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +182,30 @@ class RestoreOnPostgresIT {
 
             assertThat(node.ledger()).isEqualTo("1/100");
             assertThat(node.agent.report().position().orElseThrow().timeline()).isEqualTo(8);
+        }
+    }
+
+    @Tag("system")
+    @Test
+    void restoredServerAcknowledgesNoCommitBeforeItsStandbyIsCloned() throws Exception {
+        BackupLocation location = inDirectory();
+        try (BackupNode node = new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), "").create(location);
+                BackupNode standby = new BackupNode("db-2", directory, TestPostgresBinaries.binDir(), "")) {
+            node.backUp(location, BackupType.FULL);
+            UUID job = node.succeed(location, BackupNode.stage(LATEST)).id();
+            node.agent.execute(2, 1, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+
+            node.agent.execute(
+                    2, 2, new CommandAction.Restore(job, Map.of(), new SyncQuorum(1, Set.of(standby.agent.node))));
+
+            FutureTask<Instant> commit = new FutureTask<>(() -> node.insert(1, 1));
+            Thread.ofVirtual().start(commit);
+            await().until(() -> node.agent
+                    .sql("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                    .equals("1"));
+            standby.agent.start().execute(2, 3, node.agent.followAction());
+            commit.get(1, TimeUnit.MINUTES);
+            await().until(() -> standby.ledger().equals("1/1"));
         }
     }
 

@@ -35,7 +35,8 @@ class WireFormatTest {
     @ValueSource(
             strings = {
                 "{\"type\":\"CREATE\",\"parameters\":{\"archive_mode\":\"on\"}}",
-                "{\"type\":\"RESTORE\",\"job\":\"00000000-0000-0000-0000-000000000001\",\"parameters\":{}}",
+                "{\"type\":\"RESTORE\",\"job\":\"00000000-0000-0000-0000-000000000001\",\"parameters\":{},"
+                        + "\"synchronous\":{\"required\":1,\"standbys\":[\"db-2\"]}}",
                 "{\"type\":\"DETACH\",\"synchronous\":{\"required\":1,\"standbys\":[\"db-2\"]}}",
                 "{\"type\":\"PREPARE\",\"synchronous\":{\"required\":1,\"standbys\":[\"db-2\"]}}",
                 "{\"type\":\"PROMOTE\",\"synchronous\":{\"required\":1,\"standbys\":[\"db-2\"]}}",

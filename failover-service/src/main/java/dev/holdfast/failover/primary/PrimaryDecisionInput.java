@@ -18,6 +18,7 @@ import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
@@ -136,6 +137,11 @@ public record PrimaryDecisionInput(
         Map<NodeId, HealthStatus> verdicts = new HashMap<>();
         cluster.nodes().forEach(node -> verdicts.put(node.id(), healthVerdict(node.id())));
         return verdicts;
+    }
+
+    /** Returns the quorum with which a new record for this primary starts. */
+    public SyncQuorum initialQuorum(NodeId primary) {
+        return BootstrapDecision.initialQuorum(policy(), members(), primary);
     }
 
     /** Decides which node becomes the first primary. */

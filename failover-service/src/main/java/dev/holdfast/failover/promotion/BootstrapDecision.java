@@ -192,13 +192,12 @@ public sealed interface BootstrapDecision {
         return highest.equals(FIRST_TOKEN) ? FIRST_TOKEN : new FencingToken(highest.epoch() + 1, step + 1);
     }
 
-    /** Returns a record for this primary, which guarantees nothing yet. */
-    static PrimaryRecord initialRecord(
-            Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
+    /** Returns the quorum of a primary that has no standby yet. */
+    static SyncQuorum initialQuorum(FailoverPolicy policy, List<Member> members, NodeId primary) {
         Set<NodeId> standbys = new HashSet<>(members.stream().map(Member::id).toList());
-        standbys.remove(primary.node());
+        standbys.remove(primary);
         members.stream()
-                .filter(member -> member.id().equals(primary.node()))
+                .filter(member -> member.id().equals(primary))
                 .findFirst()
                 .flatMap(member -> policy.failureDomain().siteOf(member.region(), member.zone()))
                 .filter(site -> !members.stream().allMatch(member -> member.isIn(site)))
@@ -208,11 +207,14 @@ public sealed interface BootstrapDecision {
                         .forEach(standbys::remove));
         int required = Math.min(policy.synchronousStandbys(), standbys.size());
         boolean waiting = policy.durability() == FailoverPolicy.Durability.QUORUM && required > 0;
+        return waiting ? new SyncQuorum(required, standbys) : SyncQuorum.NONE;
+    }
+
+    /** Returns a record for this primary, which guarantees nothing yet. */
+    static PrimaryRecord initialRecord(
+            Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
         PrimaryRecord record = PrimaryRecord.initial(
-                primary.node(),
-                primary.position().timeline(),
-                waiting ? new SyncQuorum(required, standbys) : SyncQuorum.NONE,
-                now);
+                primary.node(), primary.position().timeline(), initialQuorum(policy, members, primary.node()), now);
         PrimaryState primaryState = record.primaryState();
         return record.withFencingToken(fencingToken)
                 .with(primaryState.withSettings(

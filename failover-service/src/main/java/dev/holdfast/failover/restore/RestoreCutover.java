@@ -26,6 +26,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.operation.StepResult;
@@ -167,7 +168,13 @@ final class RestoreCutover {
     private Optional<StepResult> sendRestore(Node node, UUID job, FencingToken token) {
         Map<String, String> serverParameters =
                 cluster.cluster().settings().postgresql().orElseThrow().effectiveParameters();
-        CommandResponse response = send(node, token, new CommandAction.Restore(job, serverParameters));
+        // Clients of the old data reconnect at once. A new cluster gets its quorum from the bootstrap, which could not
+        // restart a server that waits for standbys.
+        SyncQuorum quorum = parameters.inPlace()
+                ? store.read(
+                        view -> PrimaryDecisionInput.of(view, cluster, Map.of()).initialQuorum(node.id()))
+                : SyncQuorum.NONE;
+        CommandResponse response = send(node, token, new CommandAction.Restore(job, serverParameters, quorum));
         return switch (response.outcome()) {
             case DONE ->
                 PolledStep.succeeded("Started the restored database on " + node.id()

@@ -60,7 +60,7 @@ final class FakeAgent implements AgentApi {
     private long flushLsn;
     private long forkedAt;
     private @Nullable NodeId upstream;
-    private SyncQuorum syncQuorum = SyncQuorum.NONE;
+    SyncQuorum syncQuorum = SyncQuorum.NONE;
     private long sequence;
     private @Nullable FencingToken clonedBy;
     private @Nullable String lastRestartId;
@@ -274,7 +274,7 @@ final class FakeAgent implements AgentApi {
             }
             restoredBy = Optional.of(restore.job());
             timeline = stagedTimeline;
-            syncQuorum = SyncQuorum.NONE;
+            syncQuorum = restore.synchronous();
             parameters = restore.parameters();
         }
         stoppedCleanly = false;

@@ -14,13 +14,16 @@ import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobRequest;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -30,6 +33,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -292,6 +296,51 @@ class RestoresApiTest extends RecoveryApiTestBase {
 
         assertThat(backup.state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(agent("a").backups.jobs(JobAction.ApplyRetention.class)).isEmpty();
+    }
+
+    @Test
+    void cancelsRetentionWhenRestoreStarts() throws Exception {
+        startCluster();
+        repository().held.addAll(List.of(JobAction.ApplyRetention.class, JobAction.StageRestore.class));
+        OperationId backup = accepted(postAs("operate", "/backups", ""));
+        runUntil(() -> !agent("a").backups.jobs(JobAction.ApplyRetention.class).isEmpty());
+
+        startAndReach("recover");
+
+        assertThat(finish(backup).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(agent("a").backups.runningJobs()).isEmpty();
+    }
+
+    @Test
+    void skipsRetentionWhileAnotherClusterRestoresItsStanza() throws Exception {
+        BackupSettings settings = HoldfastJson.jsonMapper().readValue("""
+                {"repository": {"directory": "/backups"}, "pgbackrest": {"stanza": "main"}}""", BackupSettings.class);
+        startWithBackups(settings);
+        ClusterId copy = CLUSTERS.declare(db + "-copy");
+        CLUSTERS.declareBackups(copy, Optional.of(BACKUPS), PostgresSettings.Bootstrap.RESTORE);
+        FakeBackupAgent.Repository storage = CLUSTERS.agent(copy, "a").backups.repository;
+        storage.add(BackupType.FULL, Optional.empty());
+        storage.held.add(JobAction.StageRestore.class);
+        OperationId restore = accepted(mvc.perform(
+                withBody("{\"cluster\": \"" + copy + "\", \"source\": \"main\"}", withScope("admin", post(PATH)))));
+        try {
+            finish(accepted(postAs("operate", "/backups", "")));
+
+            assertThat(agent("a").backups.jobs(JobAction.ApplyRetention.class)).isEmpty();
+        } finally {
+            cancel(restore);
+            finish(restore);
+            CLUSTERS.delete(copy);
+        }
+    }
+
+    @Test
+    void restoredServerWaitsForStandbysFromItsFirstCommit() throws Exception {
+        startCluster();
+
+        startAndReach("adopt-primary");
+
+        assertThat(agent("b").syncQuorum).isEqualTo(new SyncQuorum(1, Set.of(agent("a").node, agent("c").node)));
     }
 
     @ParameterizedTest

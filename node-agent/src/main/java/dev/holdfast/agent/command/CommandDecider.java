@@ -173,6 +173,12 @@ final class CommandDecider {
         return fenced.map(fence -> "The node is fenced in epoch " + fence.epoch() + ": " + fence.reason() + ".");
     }
 
+    private static AgentRecord withPrimaryRole(AgentRecord record, SyncQuorum quorum, long epoch) {
+        return record.hasEpoch(epoch, RoleAssignment::primarySince)
+                ? record
+                : record.withAssignment(RoleAssignment.primary(Optional.of(quorum), epoch));
+    }
+
     private static Optional<String> declineIfSelf(AgentRecord record, NodeId upstream) {
         return upstream.equals(record.node()) ? Optional.of("A node cannot be its own upstream.") : Optional.empty();
     }
@@ -240,14 +246,9 @@ final class CommandDecider {
         long epoch = command.fencingToken().epoch();
         Optional<RoleAssignment> role = record.assignment();
         return switch (command.action()) {
-            case Create _, Restore _ ->
-                record.hasEpoch(epoch, RoleAssignment::primarySince)
-                        ? record
-                        : record.withAssignment(RoleAssignment.primary(Optional.of(SyncQuorum.NONE), epoch));
-            case Promote(var quorum) ->
-                record.hasEpoch(epoch, RoleAssignment::primarySince)
-                        ? record
-                        : record.withAssignment(RoleAssignment.primary(Optional.of(quorum), epoch));
+            case Create _ -> withPrimaryRole(record, SyncQuorum.NONE, epoch);
+            case Restore restore -> withPrimaryRole(record, restore.synchronous(), epoch);
+            case Promote(var quorum) -> withPrimaryRole(record, quorum, epoch);
             case Synchronize(var quorum) ->
                 record.withAssignment(RoleAssignment.primary(
                         Optional.of(quorum),

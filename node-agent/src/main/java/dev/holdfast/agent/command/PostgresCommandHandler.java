@@ -31,7 +31,7 @@ public final class PostgresCommandHandler implements CommandHandler {
         return switch (command.action()) {
             case CommandAction.Create _, CommandAction.Promote _ ->
                 record.hasEpoch(epoch, RoleAssignment::primarySince) && isRunningAs(PostgresRole.PRIMARY);
-            case CommandAction.Restore(var job, var _) ->
+            case CommandAction.Restore(var job, var _, var _) ->
                 engine.stagedRestore().isInstalled(job) && isRunningAs(PostgresRole.PRIMARY);
             case CommandAction.Detach _ ->
                 !record.mayBePromoted()
@@ -79,8 +79,8 @@ public final class PostgresCommandHandler implements CommandHandler {
                 }
                 yield primaryResult(engine.create(parameters));
             }
-            case CommandAction.Restore(var job, var parameters) ->
-                primaryResult(engine.installRestore(job, parameters));
+            case CommandAction.Restore(var job, var parameters, var quorum) ->
+                primaryResult(engine.installRestore(job, parameters, quorum));
             case CommandAction.Detach(var quorum) -> standbyResult(engine.detachStandby(quorum));
             case CommandAction.Prepare(var quorum) ->
                 standbyResult(

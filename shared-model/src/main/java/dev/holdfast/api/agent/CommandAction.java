@@ -56,12 +56,23 @@ public sealed interface CommandAction {
     }
 
     /**
-     * Replaces the data of a stopped server with the database that a job has staged, and starts it as a primary without
-     * synchronous standbys. The old data directory is retained.
+     * Replaces the data of a stopped server with the database that a job has staged, and starts it as a primary. The old
+     * data directory is retained.
      *
      * @param parameters as in {@link Configure}
+     * @param synchronous the quorum that all commits wait for; default none
      */
-    record Restore(@NotNull UUID job, @NotNull Map<String, String> parameters) implements CommandAction {}
+    record Restore(@NotNull UUID job, @NotNull Map<String, String> parameters, SyncQuorum synchronous)
+            implements CommandAction {
+
+        public Restore {
+            synchronous = requireNonNullElse(synchronous, SyncQuorum.NONE);
+        }
+
+        public Restore(UUID job, Map<String, String> parameters) {
+            this(job, parameters, SyncQuorum.NONE);
+        }
+    }
 
     /**
      * Stops a standby from streaming and reports its last received position. After the response, the upstream receives

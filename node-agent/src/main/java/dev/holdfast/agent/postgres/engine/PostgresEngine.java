@@ -140,15 +140,15 @@ public final class PostgresEngine {
             runInitdb(swap.stagingDirectory());
             swap.swapIn(clock.instant());
         }
-        startNewPrimary(parameters);
+        startNewPrimary(parameters, SyncQuorum.NONE);
         return ActionResult.of("initialized a new database cluster");
     }
 
-    /** Replaces the data with a staged restore, and runs it like {@link #create}. The old data is retained. */
-    public ActionResult installRestore(UUID job, Map<String, String> parameters)
+    /** Replaces the data with a staged restore, and runs it as a primary with this quorum. The old data is retained. */
+    public ActionResult installRestore(UUID job, Map<String, String> parameters, SyncQuorum quorum)
             throws PostgresException, InterruptedException {
         Optional<Path> retained = stagedRestore.install(job, clock.instant());
-        startNewPrimary(parameters);
+        startNewPrimary(parameters, quorum);
         return new ActionResult(
                 "running the restored database"
                         + retained.map(path -> "; the old data is in " + path).orElse(""),
@@ -156,12 +156,13 @@ public final class PostgresEngine {
     }
 
     /** The parameters apply from the first start, so that {@code archive_mode}, for example, needs no restart. */
-    private void startNewPrimary(Map<String, String> parameters) throws PostgresException, InterruptedException {
+    private void startNewPrimary(Map<String, String> parameters, SyncQuorum quorum)
+            throws PostgresException, InterruptedException {
         if (!local.isRunning()) {
             local.parameters().beginChange(parameters);
             local.parameters().completeChange();
             standbyStarter.forgetComparison();
-            promoter.startNewPrimary();
+            promoter.startNewPrimary(quorum);
         }
     }
 

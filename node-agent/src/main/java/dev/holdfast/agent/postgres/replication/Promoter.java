@@ -27,12 +27,13 @@ public final class Promoter {
         this.onPromotion = onPromotion;
     }
 
-    /** Starts a newly initialized server without synchronous standbys. */
-    public void startNewPrimary() throws PostgresException, InterruptedException {
+    /** Starts a newly initialized or restored server. The quorum applies from its first commit. */
+    public void startNewPrimary(SyncQuorum quorum) throws PostgresException, InterruptedException {
         local.dataDirectory().removeStandbySignal();
-        local.configure(local.primarySettings(Optional.of(ManagedSettings.formatAny(SyncQuorum.NONE))), false);
+        local.configure(local.primarySettings(Optional.of(ManagedSettings.formatAny(quorum))), false);
         local.start();
-        quorumApplier.recordInitialQuorum(SyncQuorum.NONE, local.observe());
+        quorumApplier.recordInitialQuorum(quorum, local.observe());
+        quorumApplier.createSlotsLater(quorum);
     }
 
     /** Prepares a standby for promotion. It keeps streaming, so the slow steps precede the write outage. */
