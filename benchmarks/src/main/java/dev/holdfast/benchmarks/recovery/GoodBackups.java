@@ -1,6 +1,7 @@
 package dev.holdfast.benchmarks.recovery;
 
 import dev.holdfast.benchmarks.recovery.RepositoryFiles.StoredBackup;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,16 +57,19 @@ final class GoodBackups {
 
     /**
      * Forgets the backups that are gone or have lost their own WAL, and returns those of them that had to be kept: the
-     * snapshots, and the newest full backups with the backups that are based on them.
+     * snapshots, and the full backups within the retention with the backups that are based on them.
      *
      * @param segments the names of the archived segments
      */
-    List<String> removeLost(List<StoredBackup> stored, Set<String> segments, int fullBackups) {
-        String oldestRequired = good.descendingMap().values().stream()
+    List<String> removeLost(List<StoredBackup> stored, Set<String> segments, Retention retention, Instant now) {
+        List<StoredBackup> fullBackups = good.values().stream()
                 .filter(backup -> backup.prior().isEmpty() && !snapshots.contains(backup.label()))
-                .limit(fullBackups)
+                .toList();
+        String oldestRequired = retention
+                .oldestRequired(fullBackups, now)
+                .or(() -> fullBackups.stream().findFirst())
                 .map(StoredBackup::label)
-                .reduce("~", (_, older) -> older);
+                .orElse("~");
         List<String> lost = new ArrayList<>();
         for (StoredBackup backup : List.copyOf(good.values())) {
             if (!stored.contains(backup) || !segments.containsAll(backup.wal())) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,16 +51,23 @@ final class RecoveryHistory {
     private final List<String> lostBackups = new ArrayList<>();
     private final Workload workload;
     private final RestoreChecker checker;
-    private int fullBackups = INITIAL_FULL_BACKUPS;
+    private final boolean retentionByTime;
+    private Retention retention = new Retention.ByCount(INITIAL_FULL_BACKUPS);
     private int snapshotCount;
 
     private record Snapshot(String label, Map<String, List<Integer>> tables) {}
 
-    RecoveryHistory(CompactInstallation installation, int copyPort, RepositoryFiles repository, Random random) {
+    RecoveryHistory(
+            CompactInstallation installation,
+            int copyPort,
+            RepositoryFiles repository,
+            Random random,
+            boolean retentionByTime) {
         this.installation = installation;
         this.control = installation.control();
         this.repository = repository;
         this.random = random;
+        this.retentionByTime = retentionByTime;
         this.workload = new Workload(installation, ledger, random);
         this.checker = new RestoreChecker(installation, copyPort, ledger, workload, random);
     }
@@ -103,7 +111,7 @@ final class RecoveryHistory {
         Set<String> segments =
                 repository.segments().stream().map(RepositoryFiles::segmentName).collect(Collectors.toSet());
         backups.addNew(stored, true);
-        for (String label : backups.removeLost(stored, segments, fullBackups)) {
+        for (String label : backups.removeLost(stored, segments, retention, Instant.now())) {
             System.out.println("violation: the good backup " + label + " or its WAL was deleted");
             lostBackups.add(label);
         }
@@ -169,10 +177,13 @@ final class RecoveryHistory {
         });
     }
 
+    /** Alternates between the two kinds of policy, unless the build has only one. */
     private void changeRetention() throws IOException, InterruptedException {
-        fullBackups = 1 + random.nextInt(3);
-        control.patch(
-                CLUSTER, "{\"postgresql\": {\"backup\": {\"retention\": {\"fullBackups\": " + fullBackups + "}}}}");
+        int size = 1 + random.nextInt(3);
+        retention = retentionByTime && retention instanceof Retention.ByCount
+                ? new Retention.ByTime(Duration.ofMinutes(size))
+                : new Retention.ByCount(size);
+        control.patch(CLUSTER, "{\"postgresql\": {\"backup\": {\"retention\": " + retention.patch() + "}}}");
     }
 
     private void replacePrimary(boolean crash) throws IOException, InterruptedException {

@@ -7,7 +7,7 @@ import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.endtoend.CompactInstallation;
 import dev.holdfast.endtoend.RunningQuickstart;
-import java.io.File;
+import dev.holdfast.testing.BackupTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -55,6 +54,9 @@ final class RecoveryHistoryBenchmark extends Benchmark {
             description = "PostgreSQL's programs (default: the directory of postgres on the PATH).")
     private Path binDir = onPath("postgres").resolveSibling("");
 
+    @Option(names = "--retention-by-count", description = "Never declare retention.window, for a build that lacks it.")
+    private boolean retentionByCount;
+
     private final Path pgbackrest = onPath("pgbackrest");
 
     private RecoveryHistoryBenchmark() {}
@@ -64,11 +66,10 @@ final class RecoveryHistoryBenchmark extends Benchmark {
     }
 
     private static Path onPath(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .map(directory -> Path.of(directory, program).toAbsolutePath())
-                .filter(Files::isExecutable)
+        return BackupTools.onPath(program)
                 .findFirst()
-                .orElse(Path.of("/usr/bin", program));
+                .orElse(Path.of("/usr/bin", program))
+                .toAbsolutePath();
     }
 
     @Override
@@ -92,7 +93,8 @@ final class RecoveryHistoryBenchmark extends Benchmark {
                     installation,
                     installation.addEmptyCluster(RestoreChecker.COPY),
                     new RepositoryFiles(repository, RestoreChecker.SOURCE),
-                    new Random(~seed));
+                    new Random(~seed),
+                    !retentionByCount);
             history.start();
             return run(history);
         }

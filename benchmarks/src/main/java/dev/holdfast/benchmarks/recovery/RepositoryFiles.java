@@ -3,6 +3,7 @@ package dev.holdfast.benchmarks.recovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ record RepositoryFiles(Path root, String stanza) {
      * @param prior the backup that it is based on; empty for a full backup
      * @param wal the names of the segments that make it consistent
      */
-    record StoredBackup(String label, Optional<String> prior, List<String> wal) {}
+    record StoredBackup(String label, Optional<String> prior, List<String> wal, Instant completedAt) {}
 
     Path backupDirectory() {
         return root.resolve("backup").resolve(stanza);
@@ -44,7 +45,10 @@ record RepositoryFiles(Path root, String stanza) {
                                     segment / SEGMENTS_PER_HIGH_WORD,
                                     segment % SEGMENTS_PER_HIGH_WORD))
                     .toList();
-            backups.add(new StoredBackup(field(text, "backup-label").orElseThrow(), field(text, "backup-prior"), wal));
+            Instant completedAt = Instant.ofEpochSecond(
+                    Long.parseLong(field(text, "backup-timestamp-stop").orElseThrow()));
+            backups.add(new StoredBackup(
+                    field(text, "backup-label").orElseThrow(), field(text, "backup-prior"), wal, completedAt));
         }
         return backups;
     }
@@ -74,7 +78,7 @@ record RepositoryFiles(Path root, String stanza) {
     }
 
     private static Optional<String> field(String manifest, String name) {
-        Matcher matcher = Pattern.compile("(?m)^" + name + "=\"(.*)\"$").matcher(manifest);
+        Matcher matcher = Pattern.compile("(?m)^" + name + "=\"?(.*?)\"?$").matcher(manifest);
         return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 

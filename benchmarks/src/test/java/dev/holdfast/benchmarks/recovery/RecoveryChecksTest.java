@@ -3,6 +3,7 @@ package dev.holdfast.benchmarks.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.benchmarks.recovery.RepositoryFiles.StoredBackup;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +13,11 @@ import org.junit.jupiter.api.Test;
 
 class RecoveryChecksTest {
 
-    private static final StoredBackup FIRST = new StoredBackup("1F", Optional.empty(), List.of("a"));
-    private static final StoredBackup SECOND = new StoredBackup("2F", Optional.empty(), List.of("b"));
-    private static final StoredBackup DIFFERENTIAL = new StoredBackup("2F_3D", Optional.of("2F"), List.of("c"));
+    private static final StoredBackup FIRST = new StoredBackup("1F", Optional.empty(), List.of("a"), at(10));
+    private static final StoredBackup SECOND = new StoredBackup("2F", Optional.empty(), List.of("b"), at(20));
+    private static final StoredBackup DIFFERENTIAL = new StoredBackup("2F_3D", Optional.of("2F"), List.of("c"), at(30));
     private static final Set<String> ALL_WAL = Set.of("a", "b", "c");
+    private static final Retention ONE = new Retention.ByCount(1);
 
     private final Ledger ledger = new Ledger();
     private final GoodBackups backups = new GoodBackups();
@@ -49,9 +51,9 @@ class RecoveryChecksTest {
     void backupMayExpireOnlyIfGoodOnesReplaceIt() {
         backups.addNew(List.of(FIRST, SECOND, DIFFERENTIAL), true);
 
-        assertThat(backups.removeLost(List.of(SECOND, DIFFERENTIAL), ALL_WAL, 1))
+        assertThat(backups.removeLost(List.of(SECOND, DIFFERENTIAL), ALL_WAL, ONE, at(40)))
                 .isEmpty();
-        assertThat(backups.removeLost(List.of(SECOND, DIFFERENTIAL), Set.of("b"), 1))
+        assertThat(backups.removeLost(List.of(SECOND, DIFFERENTIAL), Set.of("b"), ONE, at(40)))
                 .containsExactly("2F_3D");
     }
 
@@ -60,7 +62,18 @@ class RecoveryChecksTest {
         backups.addNew(List.of(FIRST, SECOND, DIFFERENTIAL), true);
         backups.harm(SECOND::equals);
 
-        assertThat(backups.removeLost(List.of(SECOND), ALL_WAL, 1)).containsExactly("1F");
+        assertThat(backups.removeLost(List.of(SECOND), ALL_WAL, ONE, at(40))).containsExactly("1F");
+    }
+
+    @Test
+    void windowRequiresTheLastFullBackupBeforeIt() {
+        Retention window = new Retention.ByTime(Duration.ofSeconds(25));
+        backups.addNew(List.of(FIRST, SECOND), true);
+        GoodBackups later = new GoodBackups();
+        later.addNew(List.of(FIRST, SECOND), true);
+
+        assertThat(backups.removeLost(List.of(SECOND), ALL_WAL, window, at(40))).containsExactly("1F");
+        assertThat(later.removeLost(List.of(SECOND), ALL_WAL, window, at(50))).isEmpty();
     }
 
     private static Instant at(long second) {

@@ -39,7 +39,8 @@ public final class BackupTools {
                 "PostgreSQL " + major + "; run micromamba install -c conda-forge postgresql=" + major);
     }
 
-    static Stream<Path> onPath(String name) {
+    /** Returns the executable files of this name, in the order of the {@code PATH}. */
+    public static Stream<Path> onPath(String name) {
         return Stream.of(System.getenv("PATH").split(":", -1))
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable);
