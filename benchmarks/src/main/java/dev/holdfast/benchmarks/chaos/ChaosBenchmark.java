@@ -30,6 +30,9 @@ import picocli.CommandLine.TypeConversionException;
         description = "Injects random faults into three sites, and checks that no acknowledged write is lost.")
 final class ChaosBenchmark extends Benchmark {
 
+    /** In rounds. */
+    private static final int FULL_PRIMARY_INTERVAL = 6;
+
     @Option(
             names = "--seed",
             paramLabel = "N",
@@ -91,7 +94,10 @@ final class ChaosBenchmark extends Benchmark {
             rounds.add(run(disableFencing ? unfencedPrimary(installation) : schedule.next(), installation, traffic));
             while (!rounds.getLast().stuck()
                     && System.nanoTime() - rounds.getFirst().startedAt() < duration.toNanos()) {
-                rounds.add(run(schedule.next(), installation, traffic));
+                Round round = rounds.size() % FULL_PRIMARY_INTERVAL == 0
+                        ? fullPrimaryDisk(installation, rounds.size() / FULL_PRIMARY_INTERVAL)
+                        : schedule.next();
+                rounds.add(run(round, installation, traffic));
             }
             return summarize(rounds, traffic.finish());
         }
@@ -103,6 +109,13 @@ final class ChaosBenchmark extends Benchmark {
         return new Round(
                 List.of(new ChaosFault.Partition(site), new ChaosFault.PauseAgent(site, SiteProcess.DATABASE)),
                 Duration.ofSeconds(30));
+    }
+
+    /** Alternates between the database and the store. A random full disk is usually a standby's, and stops no write. */
+    private static Round fullPrimaryDisk(ThreeSites installation, int number) throws IOException, InterruptedException {
+        SiteProcess cluster = number % 2 == 1 ? SiteProcess.DATABASE : SiteProcess.STORE;
+        int site = installation.primarySite(cluster).number();
+        return new Round(List.of(new ChaosFault.FullDisk(site, cluster)), Duration.ofSeconds(20));
     }
 
     private static CompletedRound run(Round round, ThreeSites installation, SiteTraffic traffic)
