@@ -324,8 +324,12 @@ class RegionalDeploymentIT {
                     .pollInterval(Duration.ofMillis(200))
                     .until(() -> {
                         JsonNode resource = control.get(evacuation);
+                        if (resource.path("phase").asString().equals("FAILING_BACK")) {
+                            // From here on, healthySince refers to the current stage.
+                            return true;
+                        }
                         resource.path("healthySince").asStringOpt().ifPresent(healthySince::set);
-                        return resource.path("phase").asString().equals("FAILING_BACK");
+                        return false;
                     });
             Instant failbackStartedAt =
                     Instant.parse(control.get(evacuation).path("since").asString());
