@@ -11,6 +11,7 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.policy.FailoverPolicy.OnCrash;
 import dev.holdfast.model.policy.Site;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.DriftStatus;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -399,16 +401,35 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     /**
      * Returns the standbys that count in a failover, normally the guaranteed quorum and the potential standbys. All
      * standbys count if there is no guarantee or data loss is allowed. They also do in a failover if no quorum standby
-     * is eligible, because another standby can catch up from the quorum.
+     * is eligible, because another standby can catch up from the quorum. A standby that {@linkplain #hasOtherHistory has
+     * another history} does not count.
      */
     Set<NodeId> standbysToDetach() {
         Set<NodeId> guaranteed = primaryState().guaranteed().standbys();
         boolean switchingOver = failoverInFencing().isPresent() && isSwitchover();
         boolean needsAnother =
                 !guaranteed.isEmpty() && !switchingOver && guaranteed.stream().noneMatch(this::isEligible);
-        return lacksQuorumGuarantee() || isDataLossAllowed() || needsAnother
-                ? Set.copyOf(otherNodes())
-                : primaryState().guaranteedAndPotentialStandbys();
+        Set<NodeId> counted = new HashSet<>(
+                lacksQuorumGuarantee() || isDataLossAllowed() || needsAnother
+                        ? otherNodes()
+                        : primaryState().guaranteedAndPotentialStandbys());
+        counted.removeIf(node -> !guaranteed.contains(node) && hasOtherHistory(node));
+        return counted;
+    }
+
+    /**
+     * Returns whether the node is ahead of a primary that was kept running. Its position does not show that it has that
+     * primary's writes, so only an operator may choose it.
+     */
+    private boolean hasOtherHistory(NodeId node) {
+        return isAheadOfPrimary(node) && !isDataLossAllowed() && rollback().isEmpty();
+    }
+
+    /** Returns whether the node last reported WAL that the primary has lost. */
+    boolean isAheadOfPrimary(NodeId node) {
+        return latestReport(node)
+                .filter(report -> report.conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
+                .isPresent();
     }
 
     /**

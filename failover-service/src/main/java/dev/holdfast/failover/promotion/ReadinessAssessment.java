@@ -243,6 +243,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
                 && !new DriftTracker(conditions).isAuditIncomplete()
                 && new DriftTracker(conditions).subscriptionRisk().isEmpty()
                 && conditions.rollback().isEmpty()
+                && conditions.otherNodes().stream().noneMatch(conditions::isAheadOfPrimary)
                 && conditions.staleRecordRejection().isEmpty();
         return proven ? DataLoss.NONE : DataLoss.UNKNOWN;
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
@@ -18,15 +19,20 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RollbackCheckTest {
+
+    private static final NodeConditions AHEAD =
+            NodeConditions.NONE.withProblems(List.of(new NodeProblem(NodeProblem.Type.AHEAD_OF_PRIMARY, "is ahead")));
 
     private final FailoverScenario failoverScenario = new FailoverScenario();
 
@@ -177,6 +183,43 @@ class RollbackCheckTest {
         assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.STEADY);
     }
 
+    @Test
+    void standbyOutsideTheQuorumThatIsAheadMakesDataLossUnknownAndIsNotPromoted() {
+        NodeId outside = new NodeId("d");
+        failoverScenario.members.add(FailoverScenario.member(outside));
+        PrimaryState state = failoverScenario.record.primaryState();
+        failoverScenario.record = failoverScenario.record.with(
+                state.with().potentialStandbys(Set.of(outside)).build());
+        failoverScenario.reportPrimary(A, 1, 100, FailoverScenario.ANY_1);
+        failoverScenario.reportFollowing(B, A, 1, 100);
+        failoverScenario.reportFollowing(C, A, 1, 100);
+        reportAhead(outside);
+        assertThat(failoverScenario.readiness().status()).isEqualTo(FailoverReadiness.Status.AT_RISK);
+        assertThat(failoverScenario.readiness().dataLoss()).isEqualTo(DataLoss.UNKNOWN);
+
+        failoverScenario.failPrimary().decide();
+        failoverScenario.reportDetached(B, 1, 100);
+        failoverScenario.reportDetached(C, 1, 100);
+        failoverScenario.withNodeConditions(AHEAD, () -> failoverScenario.reportDetached(outside, 1, 170));
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(B);
+    }
+
+    @Test
+    void asyncStandbyThatIsAheadIsPromotedOnlyIfAnOperatorAllowsDataLoss() {
+        FailoverScenario async = AsyncDecisionsTest.leased();
+        async.withNodeConditions(AHEAD, () -> async.reportDisconnected(B, 1, 170));
+        assertThat(async.readiness().status()).isEqualTo(FailoverReadiness.Status.AT_RISK);
+        assertThat(async.readiness().candidate()).contains(C);
+
+        async.request = Optional.of(new OperatorRequest.Failover(1, "alice", Optional.of(B), true, "keep b"));
+        async.decide();
+        async.request = Optional.empty();
+        async.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        async.withNodeConditions(AHEAD, () -> async.reportDetached(B, 1, 170));
+        async.reportDetached(C, 1, 100);
+        assertThat(async.decide().record().primaryState().primary()).isEqualTo(B);
+    }
+
     private static boolean fencesA(NodeCommand command) {
         return command instanceof NodeCommand.Fence fence && fence.node().equals(A);
     }
@@ -186,10 +229,7 @@ class RollbackCheckTest {
     }
 
     private void reportAhead(NodeId node) {
-        failoverScenario.withNodeConditions(
-                NodeConditions.NONE.withProblems(
-                        List.of(new NodeProblem(NodeProblem.Type.AHEAD_OF_PRIMARY, "is ahead"))),
-                () -> failoverScenario.reportDisconnected(node, 1, 170));
+        failoverScenario.withNodeConditions(AHEAD, () -> failoverScenario.reportDisconnected(node, 1, 170));
     }
 
     private void reportDownFor(NodeId node, Postgres state, int startTimeouts) {
