@@ -12096,6 +12096,16 @@ components:
             type: "integer"
             format: "int64"
           description: "Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`."
+        overridden:
+          type: "array"
+          items:
+            type: "string"
+          description: "Declared parameters that another setting, such as `ALTER SYSTEM`, overrides for all sessions, each with its source."
+        overriddenInSessions:
+          type: "array"
+          items:
+            type: "string"
+          description: "Declared parameters that some roles or databases override. They do not hold up a rollout."
     NodeParametersRejectedParameters:
       type: "object"
       properties:

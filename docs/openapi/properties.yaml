@@ -989,6 +989,9 @@ NodeParameters:
   pendingRestart: Parameters that take effect only after a restart.
   hotStandbyLimits: >-
     Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`.
+  overridden: >-
+    Declared parameters that another setting, such as `ALTER SYSTEM`, overrides for all sessions, each with its source.
+  overriddenInSessions: Declared parameters that some roles or databases override. They do not hold up a rollout.
 
 NodeParametersRejectedParameters:
   digest: Digest of the rejected parameter set.

@@ -9,10 +9,13 @@ import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.postgres.NodeParameters;
+import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.ServerParameters;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +120,47 @@ class ParametersOnPostgresIT {
             a.execute(1, 2, new CommandAction.Configure(VALID));
             assertThat(a.sql("SHOW work_mem")).isEqualTo("8MB");
             assertThat(parameters(a).digest()).isEqualTo(ServerParameters.digest(VALID));
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void reportsDeclaredValuesThatAreOverridden() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            a.sql("ALTER SYSTEM SET work_mem = '5MB'");
+            a.sql("ALTER SYSTEM SET temp_buffers = '9MB'");
+            a.sql("ALTER SYSTEM SET max_connections = 100");
+            a.sql("CREATE ROLE shop; ALTER ROLE shop SET work_mem = '6MB'");
+            Map<String, String> declared = Map.of("work_mem", "8MB", "temp_buffers", "9MB", "max_connections", "120");
+
+            a.execute(1, 2, new CommandAction.Configure(declared));
+            assertThat(parameters(a).overridden())
+                    .containsExactly("max_connections in postgresql.auto.conf", "work_mem in postgresql.auto.conf");
+            assertThat(parameters(a).overriddenInSessions()).containsExactly("work_mem for role shop");
+            assertThat(a.report().exposure().conditions().has(NodeProblem.Type.DRIFT))
+                    .isTrue();
+
+            a.sql("ALTER SYSTEM RESET ALL");
+            a.sql("ALTER ROLE ALL SET temp_buffers = '7MB'");
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(parameters(a).overridden())
+                            .contains(
+                                    "work_mem from postgresql.auto.conf, until the next reload",
+                                    "temp_buffers for all roles"));
+
+            a.sql("ALTER ROLE ALL RESET ALL");
+            a.sql("SELECT pg_reload_conf()");
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> parameters(a).overridden().isEmpty());
+            assertThat(parameters(a).pendingRestart()).containsExactly("max_connections");
+            a.execute(1, 3, new CommandAction.Restart("one"));
+            assertThat(parameters(a).isInEffect(ServerParameters.digest(declared)))
+                    .isTrue();
+            assertThat(a.report().exposure().conditions().has(NodeProblem.Type.DRIFT))
+                    .isFalse();
         }
     }
 

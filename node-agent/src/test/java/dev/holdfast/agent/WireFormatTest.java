@@ -96,7 +96,9 @@ class WireFormatTest {
                         "0123456789abcdef",
                         Optional.of(new NodeParameters.RejectedParameters("fedcba9876543210", "work_mem")),
                         List.of("max_connections"),
-                        Map.of("max_connections", 100L))),
+                        Map.of("max_connections", 100L),
+                        List.of("work_mem in postgresql.auto.conf"),
+                        List.of("work_mem for role shop"))),
                 List.of("holdfast_db_2"),
                 new DataLossExposure(
                         Optional.of(Duration.ofMillis(9700)),

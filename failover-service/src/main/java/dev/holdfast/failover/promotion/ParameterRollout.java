@@ -150,10 +150,8 @@ record ParameterRollout(FailoverConditions conditions) {
                 .map(Member::id)
                 .allMatch(node -> isRunning(node)
                         && reportedParameters(node)
-                                .filter(reported ->
-                                        reported.digest().equals(ServerParameters.digest(declaredParameters())))
-                                .isPresent()
-                        && !isRestartPending(node));
+                                .filter(reported -> reported.isInEffect(ServerParameters.digest(declaredParameters())))
+                                .isPresent());
     }
 
     /** A server that is stopped or does not respond reports no pending restart, whatever its settings are. */

@@ -348,7 +348,8 @@ final class FakeAgent implements AgentApi {
                 Optional.empty(),
                 List.of(),
                 Optional.ofNullable(lastRestartId),
-                Optional.of(new NodeParameters(ServerParameters.digest(parameters), rejected, List.of(), Map.of())),
+                Optional.of(new NodeParameters(
+                        ServerParameters.digest(parameters), rejected, List.of(), Map.of(), List.of(), List.of())),
                 List.copyOf(slots),
                 new DataLossExposure(lease, Optional.empty(), List.of()));
     }

@@ -170,8 +170,8 @@ class NodeProblemTest {
     }
 
     private void reportParameters(NodeId node, Optional<NodeParameters.RejectedParameters> rejected) {
-        NodeParameters parameters =
-                new NodeParameters(ServerParameters.digest(scenario.parameters), rejected, List.of(), Map.of());
+        NodeParameters parameters = new NodeParameters(
+                ServerParameters.digest(scenario.parameters), rejected, List.of(), Map.of(), List.of(), List.of());
         scenario.reportMaintenance(
                 node,
                 new AgentReport.MaintenanceState(

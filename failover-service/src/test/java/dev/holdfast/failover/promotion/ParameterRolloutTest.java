@@ -43,6 +43,7 @@ class ParameterRolloutTest {
         private Optional<NodeParameters.RejectedParameters> rejected = Optional.empty();
         private Optional<String> lastRestartId = Optional.empty();
         private boolean restartHasNoEffect;
+        private List<String> overridden = List.of();
 
         long maxConnections() {
             return Long.parseLong(inEffect.getOrDefault("max_connections", "100"));
@@ -96,7 +97,9 @@ class ParameterRolloutTest {
                     ServerParameters.digest(server.written),
                     server.rejected,
                     server.pending(),
-                    Map.of("max_connections", server.maxConnections()));
+                    Map.of("max_connections", server.maxConnections()),
+                    server.overridden,
+                    List.of("work_mem for role shop"));
             failoverScenario.reportMaintenance(
                     node,
                     new AgentReport.MaintenanceState(
@@ -157,6 +160,19 @@ class ParameterRolloutTest {
             failoverScenario.advanceClock(Duration.ofMillis(250));
         }
         return types;
+    }
+
+    @Test
+    void isNotDoneWhileAServerOverridesADeclaredValue() {
+        declared = Map.of("work_mem", "8MB");
+        server(B).overridden = List.of("work_mem in postgresql.auto.conf");
+        assertThat(runToCompletion()).doesNotContain(EventType.PARAMETERS_ROLLED_OUT);
+        assertThat(stage()).isEqualTo(Stage.RUNNING);
+        assertThat(server(A).written).isEqualTo(declared);
+
+        server(B).overridden = List.of();
+        runToCompletion();
+        assertThat(stage()).isEqualTo(Stage.DONE);
     }
 
     private Stage stage() {

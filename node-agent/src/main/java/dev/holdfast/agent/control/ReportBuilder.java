@@ -25,6 +25,7 @@ import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.NodeConditions;
+import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
@@ -96,10 +97,17 @@ final class ReportBuilder {
         sender.flatMap(senders -> senders.effective().confirmedLsn(senders.flushed()))
                 .flatMap(lsn -> walStatus.position().map(own -> new WalPosition(own.timeline(), lsn)))
                 .ifPresent(this::recordConfirmed);
-        List<NodeProblem> unreadable = new ArrayList<>();
-        Optional<FencingToken> clonedBy = required("whether its data is a clone", engine::clonedBy, unreadable);
+        List<NodeProblem> found = new ArrayList<>();
+        Optional<NodeParameters> parameters =
+                bestEffort("parameters", () -> Optional.of(engine.parameterStatus(observed)));
+        parameters
+                .map(NodeParameters::overridden)
+                .filter(overridden -> !overridden.isEmpty())
+                .ifPresent(overridden -> found.add(new NodeProblem(
+                        NodeProblem.Type.DRIFT, "overrides declared parameters: " + String.join("; ", overridden))));
+        Optional<FencingToken> clonedBy = required("whether its data is a clone", engine::clonedBy, found);
         List<DivergedWal> divergedWal = required(
-                        "its record of diverged WAL", () -> Optional.of(engine.divergedWal()), unreadable)
+                        "its record of diverged WAL", () -> Optional.of(engine.divergedWal()), found)
                 .orElse(List.of());
         return new AgentReport(
                 lease.instanceId(),
@@ -129,23 +137,23 @@ final class ReportBuilder {
                         .map(retained -> retained.stream().map(Path::toString).toList())
                         .orElse(List.of()),
                 bestEffort("restart", engine::lastRestartId),
-                bestEffort("parameters", () -> Optional.of(engine.parameterStatus(observed))),
+                parameters,
                 observed.map(ServerObservation::slots).orElse(List.of()),
                 new DataLossExposure(
                         record.leasedIn().map(_ -> lease.remainingTime()),
                         supervisor.lastKnownLsn(),
                         divergedWal,
                         engine.recentDrifts(),
-                        conditions(observed.or(status::observation), unreadable)));
+                        conditions(observed.or(status::observation), found)));
     }
 
-    private NodeConditions conditions(Optional<ServerObservation> observed, List<NodeProblem> unreadable) {
+    private NodeConditions conditions(Optional<ServerObservation> observed, List<NodeProblem> found) {
         return new NodeConditions(
                 storage.stalledFor(),
                 observed.map(ServerObservation::applyDelay).orElse(Duration.ZERO),
                 observed.map(ServerObservation::logicalSlots).orElse(List.of()),
                 failures.repeated(),
-                Stream.concat(unreadable.stream(), problems(observed).stream()).toList(),
+                Stream.concat(found.stream(), problems(observed).stream()).toList(),
                 confirmed,
                 engine.diskUsedPercent(),
                 supervisor.positionUnknownFor().truncatedTo(ChronoUnit.MILLIS),

@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Validates the PostgreSQL parameters that a cluster may declare, and computes digests of parameter sets. */
 public final class ServerParameters {
@@ -48,6 +50,16 @@ public final class ServerParameters {
             "max_wal_senders",
             "max_worker_processes");
 
+    /** Timeouts that apply to every client, and whose default unit is the millisecond. */
+    private static final Set<String> CLIENT_TIMEOUTS = Set.of(
+            "idle_in_transaction_session_timeout", "idle_session_timeout", "statement_timeout", "transaction_timeout");
+
+    private static final Pattern SHORT_TIME = Pattern.compile("\\s*([0-9]{1,9}(?:\\.[0-9]{1,9})?)\\s*(us|ms|s|)\\s*");
+    private static final int MIN_TIMEOUT_MILLIS = 10;
+
+    /** A smaller number without a unit was probably meant as seconds. */
+    private static final int MIN_TIMEOUT_WITHOUT_UNIT = 100;
+
     /** Sufficient to distinguish the few parameter sets of one cluster. */
     private static final int DIGEST_BYTES = 8;
 
@@ -67,7 +79,26 @@ public final class ServerParameters {
         if (HOT_STANDBY_LIMITS.contains(name) && !value.matches("[0-9]{1,6}")) {
             return Optional.of("must be an integer");
         }
+        if (CLIENT_TIMEOUTS.contains(name) && isTooShort(value)) {
+            return Optional.of("must be 0 or at least 10ms, and needs a unit below 100 (got " + value
+                    + "); a number without a unit means milliseconds, so write 30s for 30 seconds");
+        }
         return Optional.empty();
+    }
+
+    private static boolean isTooShort(String timeout) {
+        Matcher time = SHORT_TIME.matcher(timeout);
+        if (!time.matches()) {
+            return false;
+        }
+        double number = Double.parseDouble(time.group(1));
+        return number > 0
+                && switch (time.group(2)) {
+                    case "us" -> number / 1000 < MIN_TIMEOUT_MILLIS;
+                    case "ms" -> number < MIN_TIMEOUT_MILLIS;
+                    case "s" -> number * 1000 < MIN_TIMEOUT_MILLIS;
+                    default -> number < MIN_TIMEOUT_WITHOUT_UNIT;
+                };
     }
 
     /** Returns a digest that is equal for equal parameters and, in practice, different for all others. */

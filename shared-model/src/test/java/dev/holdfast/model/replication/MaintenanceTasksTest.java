@@ -20,6 +20,26 @@ class MaintenanceTasksTest {
 
     @ParameterizedTest
     @CsvSource({
+        "statement_timeout, 1, false",
+        "statement_timeout, 1ms, false",
+        "transaction_timeout, 0.001s, false",
+        "transaction_timeout, 500 us, false",
+        "idle_session_timeout, 60, false",
+        "listen_addresses, localhost, false",
+        "statement_timeout, 0, true",
+        "statement_timeout, 50ms, true",
+        "statement_timeout, 1s, true",
+        "statement_timeout, 1min, true",
+        "statement_timeout, 5000, true",
+        "lock_timeout, 1, true",
+        "default_transaction_read_only, on, true"
+    })
+    void rejectsParametersThatLockClientsOut(String name, String value, boolean allowed) {
+        assertThat(ServerParameters.rejectionReason(name, value).isEmpty()).isEqualTo(allowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "work_mem, 8MB, true",
         "synchronous_commit, remote_apply, true",
         "synchronous_commit, local, false",

@@ -72,10 +72,8 @@ class ParametersController {
         boolean running = Optional.ofNullable(responses.reports().get(node))
                 .filter(report -> report.position().isPresent() && !report.stoppedCleanly())
                 .isPresent();
-        boolean current = running
-                && reported.filter(known -> known.digest().equals(declared)
-                                && known.pendingRestart().isEmpty())
-                        .isPresent();
+        boolean current =
+                running && reported.filter(known -> known.isInEffect(declared)).isPresent();
         return new NodeParameterStatus(
                 node, current, reported, Optional.ofNullable(responses.errors().get(node)));
     }

@@ -7,6 +7,7 @@ import dev.holdfast.agent.postgres.config.DeclaredParameters;
 import dev.holdfast.agent.postgres.config.DeclaredParameters.StoredParameters;
 import dev.holdfast.agent.postgres.config.ManagedSettings;
 import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.LockoutCheck;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.api.agent.ReloadResponse;
@@ -30,10 +31,13 @@ import java.util.stream.Collectors;
 /** Applies the declared parameters to the server, rolls back those that it rejects, and reports their status. */
 final class ParameterApplier {
 
-    /** Selects errors other than a pending restart, which PostgreSQL reports with the same text. */
+    /**
+     * Selects errors other than a pending restart, which PostgreSQL reports with the same text. The view looks for an
+     * access method only in the agent's database, so {@link LockoutCheck} checks that instead.
+     */
     private static final String MANAGED_FILE_ERRORS = """
             SELECT string_agg(f.name || ' = ' || f.setting || ': ' || f.error, '; ') FROM pg_file_settings AS f
-            WHERE f.error IS NOT NULL AND f.sourcefile LIKE '%/holdfast.conf'
+            WHERE f.error IS NOT NULL AND f.sourcefile LIKE '%/holdfast.conf' AND f.name <> 'default_table_access_method'
                 AND NOT EXISTS (SELECT FROM pg_settings AS s WHERE s.name = f.name AND s.pending_restart)""";
 
     /** Includes the file and line, for the operator who edits the files. */
@@ -53,16 +57,46 @@ final class ParameterApplier {
     private static final String PENDING_RESTART =
             "SELECT name FROM pg_settings WHERE pending_restart ORDER BY name LIMIT 100";
 
+    /**
+     * Selects the settings that override a declared parameter with another value, and whether they apply to all sessions.
+     * The last entry in the files wins. A server keeps the value of a removed entry until it reloads. Values are left out,
+     * because they can contain passwords.
+     */
+    private static final String OVERRIDES = """
+            WITH entries AS (
+                SELECT lower(name) AS name, setting, sourcefile, seqno, sourcefile LIKE '%/holdfast.conf' AS is_managed
+                FROM pg_file_settings WHERE lower(name) = ANY (string_to_array(?, ' '))),
+            declared AS (SELECT DISTINCT name, setting FROM entries WHERE is_managed),
+            winning AS (SELECT DISTINCT ON (name) * FROM entries ORDER BY name, seqno DESC)
+            SELECT true AS is_global, name || ' in ' || regexp_replace(w.sourcefile, '.*/', '') AS description
+            FROM declared AS d JOIN winning AS w USING (name) WHERE w.setting <> d.setting
+            UNION
+            SELECT true, w.name || ' from ' || regexp_replace(s.sourcefile, '.*/', '') || ', until the next reload'
+            FROM winning AS w JOIN pg_settings AS s ON lower(s.name) = w.name
+            WHERE w.is_managed AND s.source = 'configuration file' AND s.sourcefile <> w.sourcefile AND NOT s.pending_restart
+            UNION
+            SELECT setrole = 0 AND setdatabase = 0, d.name || ' for '
+                || coalesce(nullif(concat_ws(' in ', 'role ' || r.rolname, 'database ' || db.datname), ''), 'all roles')
+            FROM pg_db_role_setting CROSS JOIN unnest(setconfig) AS entry
+                JOIN declared AS d ON d.name = lower(split_part(entry, '=', 1))
+                LEFT JOIN pg_roles AS r ON r.oid = setrole
+                LEFT JOIN pg_database AS db ON db.oid = setdatabase
+            WHERE substr(entry, length(d.name) + 2) <> d.setting
+            ORDER BY is_global DESC, description LIMIT 100""";
+
+    /** An override can appear at any time, but looking for one makes the server parse its configuration files. */
+    private static final Duration OVERRIDE_INTERVAL = Duration.ofSeconds(3);
+
     private final LocalServer local;
     private final PostgresBinaries binaries;
-    private volatile Optional<RestartStatus> cached = Optional.empty();
+    private volatile Optional<CachedStatus> cached = Optional.empty();
 
     /**
-     * The parameters that await a restart, and the current hot standby limits.
+     * The status of a running server.
      *
-     * @param cacheKey identifies the server start and the configuration content
+     * @param key identifies the server start, the configuration content and the interval in which it was queried
      */
-    private record RestartStatus(String cacheKey, List<String> pending, Map<String, Long> hotStandbyLimits) {}
+    private record CachedStatus(String key, NodeParameters status) {}
 
     ParameterApplier(LocalServer local, PostgresBinaries binaries) {
         this.local = local;
@@ -100,7 +134,8 @@ final class ParameterApplier {
         if (errors.isPresent()) {
             rollBack(before, upstream);
             boolean causedByParameters = refusal.isEmpty()
-                    || (PostgresClient.isCausedBySettings(refusal.get())
+                    || ((PostgresClient.isCausedBySettings(refusal.get())
+                                    || PostgresClient.isNotAuthorized(refusal.get()))
                             && local.newSessionError().isEmpty());
             if (causedByParameters) {
                 parameters.markRejected(desired, errors.get());
@@ -109,7 +144,9 @@ final class ParameterApplier {
         }
         Set<String> names = new HashSet<>(before.names());
         names.addAll(desired.keySet());
-        List<String> pending = queryRestartStatus("", names).pending();
+        StoredParameters applied = parameters.load();
+        List<String> pending = local.withConnection(connection -> queryStatus(connection, applied, names))
+                .pendingRestart();
         parameters.completeChange();
         if (pending.isEmpty()) {
             parameters.markKnownGood();
@@ -121,7 +158,10 @@ final class ParameterApplier {
     private Optional<String> findErrors(Map<String, String> desired) throws PostgresException {
         Optional<String> errors = local.queryValue(MANAGED_FILE_ERRORS);
         boolean declaresTls = desired.keySet().stream().anyMatch(name -> name.startsWith("ssl"));
-        return errors.isEmpty() && declaresTls ? local.queryValue(MISSING_TLS_FILES) : errors;
+        if (errors.isEmpty() && declaresTls) {
+            errors = local.queryValue(MISSING_TLS_FILES);
+        }
+        return errors.isEmpty() ? LockoutCheck.find(local) : errors;
     }
 
     private void rollBack(StoredParameters before, Optional<Endpoint> upstream)
@@ -171,13 +211,13 @@ final class ParameterApplier {
             cached = Optional.empty();
             return reloaded
                     ? new ReloadResponse(
-                            queryStrings(connection, PENDING_RESTART),
-                            queryStrings(connection, CONFIGURATION_ERRORS),
+                            PostgresClient.queryStrings(connection, PENDING_RESTART),
+                            PostgresClient.queryStrings(connection, CONFIGURATION_ERRORS),
                             local.newSessionError()
                                     .map(error -> "After the reload, " + LocalServer.describeRefusal(error)))
                     : new ReloadResponse(
                             List.of(),
-                            queryStrings(connection, CONFIGURATION_ERRORS),
+                            PostgresClient.queryStrings(connection, CONFIGURATION_ERRORS),
                             Optional.of("PostgreSQL did not apply its configuration files within " + timeout.toMillis()
                                     + " ms. See the errors and the server log"));
         } catch (SQLException e) {
@@ -185,37 +225,27 @@ final class ParameterApplier {
         }
     }
 
-    private static List<String> queryStrings(Connection connection, String query) throws SQLException {
-        List<String> names = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(query);
-                ResultSet row = statement.executeQuery()) {
-            while (row.next()) {
-                names.add(row.getString(1));
-            }
-        }
-        return names;
-    }
-
-    /** Returns the status of the parameters. Queries the server only after a restart or a configuration change. */
+    /**
+     * Returns the status of the parameters. Queries the server after a restart or a configuration change, and at
+     * intervals if any are declared.
+     */
     NodeParameters parameterStatus(Optional<ServerObservation> observed) throws PostgresException {
         StoredParameters stored = local.parameters().load();
         if (observed.isEmpty()) {
-            return new NodeParameters(stored.digest(), stored.rejected(), List.of(), Map.of());
+            return new NodeParameters(stored.digest(), stored.rejected(), List.of(), Map.of(), List.of(), List.of());
         }
-        String cacheKey = observed.get().startedAt() + " " + stored.digest();
-        RestartStatus status = cached.orElse(null);
-        if (status == null || !status.cacheKey().equals(cacheKey)) {
-            status = queryRestartStatus(cacheKey, stored.names());
-            cached = Optional.of(status);
+        long interval = stored.desired().isEmpty() ? 0 : local.poller().now() / OVERRIDE_INTERVAL.toNanos();
+        String key = observed.get().startedAt() + " " + stored.digest() + " " + stored.rejected() + " " + interval;
+        CachedStatus current = cached.orElse(null);
+        if (current == null || !current.key().equals(key)) {
+            current = new CachedStatus(
+                    key, local.withConnection(connection -> queryStatus(connection, stored, stored.names())));
+            cached = Optional.of(current);
         }
-        return new NodeParameters(stored.digest(), stored.rejected(), status.pending(), status.hotStandbyLimits());
+        return current.status();
     }
 
-    private RestartStatus queryRestartStatus(String cacheKey, Set<String> managedNames) throws PostgresException {
-        return local.withConnection(connection -> queryRestartStatus(connection, cacheKey, managedNames));
-    }
-
-    private static RestartStatus queryRestartStatus(Connection connection, String cacheKey, Set<String> managedNames)
+    private static NodeParameters queryStatus(Connection connection, StoredParameters stored, Set<String> managedNames)
             throws SQLException {
         List<String> pending = new ArrayList<>();
         Map<String, Long> hotStandbyLimits = new HashMap<>();
@@ -236,6 +266,21 @@ final class ParameterApplier {
                 }
             }
         }
-        return new RestartStatus(cacheKey, pending, hotStandbyLimits);
+        List<String> overridden = new ArrayList<>();
+        List<String> overriddenInSessions = new ArrayList<>();
+        // During a change, the files and the server disagree for a moment.
+        if (stored.previous().isEmpty() && !stored.desired().isEmpty()) {
+            try (PreparedStatement statement = connection.prepareStatement(OVERRIDES)) {
+                statement.setString(1, String.join(" ", stored.desired().keySet()));
+                try (ResultSet row = statement.executeQuery()) {
+                    while (row.next()) {
+                        (row.getBoolean("is_global") ? overridden : overriddenInSessions)
+                                .add(row.getString("description"));
+                    }
+                }
+            }
+        }
+        return new NodeParameters(
+                stored.digest(), stored.rejected(), pending, hotStandbyLimits, overridden, overriddenInSessions);
     }
 }

@@ -201,6 +201,11 @@ public final class LocalServer {
             stop(Postmaster.ShutdownMode.FAST);
             throw new PostgresException(describeRefusal(refusal.get()), refusal.get());
         }
+        Optional<String> lockout = LockoutCheck.find(this);
+        if (lockout.isPresent()) {
+            stop(Postmaster.ShutdownMode.FAST);
+            throw new PostgresException(lockout.get());
+        }
     }
 
     /** Opens a new session as a client does, and returns the error if that fails. */

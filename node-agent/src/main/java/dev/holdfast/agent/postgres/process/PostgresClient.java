@@ -225,6 +225,18 @@ public final class PostgresClient implements AutoCloseable {
         }
     }
 
+    /** Returns the first column of every row as text. */
+    public static List<String> queryStrings(Connection connection, String query) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(query);
+                ResultSet row = statement.executeQuery()) {
+            while (row.next()) {
+                values.add(row.getString(1));
+            }
+        }
+        return values;
+    }
+
     public ServerObservation observe(Duration timeout) throws PostgresException {
         return withConnection(timeout, PostgresClient::observe);
     }
@@ -339,6 +351,11 @@ public final class PostgresClient implements AutoCloseable {
                 && refusal instanceof PSQLException error
                 && error.getServerErrorMessage() != null
                 && UNRELATED_TO_SETTINGS.stream().noneMatch(state::startsWith);
+    }
+
+    /** Returns whether authorization failed, as it does if TLS is off and only a {@code hostssl} record matches. */
+    public static boolean isNotAuthorized(SQLException refusal) {
+        return String.valueOf(refusal.getSQLState()).startsWith("28");
     }
 
     static boolean isReplicationSession(Connection connection) throws SQLException {

@@ -18,7 +18,8 @@ public final class WriteVerifier {
 
     private static final String CREATE_TABLE = """
             CREATE TABLE IF NOT EXISTS holdfast_agent.ledger (
-                epoch bigint NOT NULL, step bigint NOT NULL, written_at timestamptz NOT NULL, PRIMARY KEY (epoch, step))""";
+                epoch bigint NOT NULL, step bigint NOT NULL, written_at timestamptz NOT NULL, PRIMARY KEY (epoch, step))
+            USING heap""";
 
     private static final String UPSERT_ROW = """
             INSERT INTO holdfast_agent.ledger (epoch, step, written_at) VALUES (?, ?, clock_timestamp())
