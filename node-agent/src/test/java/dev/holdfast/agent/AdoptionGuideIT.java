@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.replication.SyncQuorum;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -43,5 +45,44 @@ class AdoptionGuideIT {
             assertThat(Files.readString(settings).strip()).isEqualTo(originalSettings.strip());
             assertThat(node.data().resolve("pg_hba.conf")).hasContent(originalHba);
         }
+    }
+
+    /** An old server: it has comments in Latin-1, no final newline, and a synchronous standby that Holdfast replaces. */
+    @Test
+    void adoptsAndRevertsServerWithLegacyConfiguration(@TempDir Path directory) throws Exception {
+        Path binDir = TestPostgresBinaries.installedOrSkip();
+        try (AgentUnderTest node = new AgentUnderTest("db-1", directory, binDir)
+                .with("holdfast.agent.postgres.password", AdoptionGuide.PASSWORD)) {
+            AdoptionGuide guide = new AdoptionGuide(node, binDir);
+            TestPostgresBinaries.initdb(binDir, node.data(), "postgres", AdoptionGuide.PASSWORD);
+            Path settings = node.data().resolve("postgresql.conf");
+            Path hba = node.data().resolve("pg_hba.conf");
+            append(settings, "unix_socket_directories = '' # Caf\u00e9\n");
+            append(hba, "# Caf\u00e9\n");
+            guide.startServer();
+            guide.run("Prepare the primary", "CREATE ROLE");
+            append(settings, "synchronous_standby_names = 'old_standby'");
+            byte[] originalSettings = Files.readAllBytes(settings);
+            byte[] originalHba = Files.readAllBytes(hba);
+
+            // The agent changes nothing until the cluster is declared.
+            node.start().awaitProbe("/health", 200);
+            assertThat(settings).hasBinaryContent(originalSettings);
+            assertThat(hba).hasBinaryContent(originalHba);
+
+            node.execute(1, 1, new CommandAction.Synchronize(SyncQuorum.NONE));
+            node.execute(1, 2, new CommandAction.Verify());
+
+            guide.removeAgent();
+            guide.run("Revert the adoption", "standby.signal");
+            guide.startServer();
+            assertThat(guide.sql("SHOW synchronous_standby_names")).isEmpty();
+            guide.removeDatabaseObjects();
+            assertThat(hba).hasBinaryContent(originalHba);
+        }
+    }
+
+    private static void append(Path file, String text) throws IOException {
+        Files.writeString(file, text, StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
     }
 }

@@ -11,9 +11,11 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.Awaitility;
@@ -350,6 +353,62 @@ class DriftOnPostgresIT {
         }
     }
 
+    @Test
+    void damagedWalOnAStandbyIsNoEvidenceAgainstThePrimary() throws Exception {
+        primary.sql("SELECT pg_switch_wal()");
+        primary.sql("INSERT INTO orders SELECT generate_series(1, 100)");
+        String segment = primary.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
+        standby.execute(2, 3, new CommandAction.Detach());
+        Path file = standby.data().resolve("pg_wal").resolve(segment);
+        long end = standby.report().position().orElseThrow().flushed().value() % Files.size(file);
+
+        // Without one intact record, nothing can be compared.
+        byte[] original = Files.readAllBytes(file);
+        overwrite(file, 40, new byte[Math.toIntExact(end - 40)]);
+        assertThat(send(standby, 2, 4, primary.followAction()).detail()).contains("no intact record");
+        assertThat(standby.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
+                .isFalse();
+
+        // The last 200 bytes were not written.
+        overwrite(file, 0, original);
+        overwrite(file, end - 200, new byte[200]);
+        standby.execute(2, 5, primary.followAction());
+        primary.sql("SET synchronous_commit = remote_apply; INSERT INTO orders VALUES (1)");
+        assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("102");
+        assertThat(standby.report().exposure().drift()).isEmpty();
+    }
+
+    private static void overwrite(Path file, long offset, byte[] content) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.seek(offset);
+            open.write(content);
+        }
+    }
+
+    @Test
+    void standbyThatIsAheadKeepsItsDataUntilItIsReinitialized() throws Exception {
+        rollBackPrimaryWhileStandbyIsDown();
+        standby.start();
+        assertThat(send(standby, 1, 5, primary.followAction()).detail()).contains("ahead of the primary");
+
+        // A clone is promoted, which lacks the segment to compare, and the standby's agent is restarted.
+        try (AgentUnderTest third = new AgentUnderTest("db-3", tempDirectory, binDir).start()) {
+            third.execute(1, 5, primary.followAction());
+            third.execute(2, 6, new CommandAction.Detach());
+            third.execute(2, 7, new CommandAction.Promote(SyncQuorum.NONE));
+            standby.stopAgent();
+            standby.start();
+            assertThat(send(standby, 2, 7, third.followAction()).detail()).contains("ahead of the primary");
+            assertThat(standby.sql("SHOW primary_conninfo")).isEmpty();
+            assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("101");
+
+            standby.execute(2, 9, new CommandAction.Reinitialize(third.node, third.address()));
+            assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("5001");
+            assertThat(standby.report().exposure().conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
+                    .isFalse();
+        }
+    }
+
     private void rollBackPrimaryWhileStandbyIsDown() throws Exception {
         Path snapshot = tempDirectory.resolve("snapshot");
         crashPrimary();
@@ -417,6 +476,43 @@ class DriftOnPostgresIT {
         primary.execute(1, 4, change);
 
         assertThat(primary.report().exposure().drift()).isEmpty();
+    }
+
+    @Test
+    void reportsNoneOfItsOwnChangesAsDrift() throws Exception {
+        // A clone streams WAL through the standby's slot under another name.
+        standby.execute(
+                1,
+                3,
+                new CommandAction.Reinitialize(primary.node, primary.address(), Optional.of(new FencingToken(1, 3))));
+        // The change from async durability goes through a quorum that no standby satisfies.
+        primary.execute(1, 4, new CommandAction.Synchronize(SyncQuorum.NONE));
+        primary.execute(1, 5, new CommandAction.Synchronize(quorum));
+        // The agent has defaults for the first parameter, and a value for its own sessions for the second.
+        for (AgentUnderTest node : List.of(standby, primary)) {
+            node.execute(
+                    1, 6, new CommandAction.Configure(Map.of("wal_keep_size", "2GB", "statement_timeout", "1min")));
+        }
+        // A canceled switchover leaves a primary's settings on the standby, and a standby's on the primary.
+        SyncQuorum reversed = new SyncQuorum(1, Set.of(primary.node));
+        standby.execute(2, 7, new CommandAction.Prepare(reversed));
+        primary.execute(2, 7, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+        primary.execute(3, 8, new CommandAction.Resume());
+        standby.execute(3, 8, primary.followAction());
+        primary.execute(3, 9, new CommandAction.Synchronize(quorum));
+        // pg_rewind copies the new primary's files, including its settings.
+        standby.execute(4, 10, new CommandAction.Detach(reversed));
+        primary.sql("SET synchronous_commit = local; INSERT INTO orders VALUES (1)");
+        primary.execute(4, 10, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
+        standby.execute(4, 11, new CommandAction.Promote(reversed));
+        assertThat(primary.execute(4, 11, standby.followAction()).detail()).startsWith("rewound");
+        standby.execute(4, 12, new CommandAction.Synchronize(reversed));
+
+        await().during(Duration.ofSeconds(4))
+                .untilAsserted(() -> assertThat(List.of(primary, standby)).allSatisfy(node -> {
+                    assertThat(node.report().exposure().drift()).isEmpty();
+                    assertThat(node.report().exposure().conditions().problems()).isEmpty();
+                }));
     }
 
     @Test

@@ -14,8 +14,11 @@ import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +71,143 @@ class SessionsOnPostgresIT {
     }
 
     @Test
+    void rollsBackParametersThatLockOutOnlyOrdinaryClients() throws Exception {
+        try (AgentUnderTest node = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            node.execute(1, 1, new CommandAction.Create());
+            node.sql("CREATE DATABASE shop");
+
+            for (String name : List.of("default_table_access_method", "default_tablespace")) {
+                Map<String, String> misspelled = Map.of(name, "colunmar");
+                assertThat(configure(node, misspelled).outcome()).isEqualTo(CommandOutcome.FAILED);
+                assertRejected(node, misspelled, "colunmar");
+            }
+
+            // The agent's own sessions would occupy the two connections that are left.
+            Map<String, String> reserved = Map.of("superuser_reserved_connections", "48", "reserved_connections", "50");
+            assertThat(configure(node, reserved).outcome()).isEqualTo(CommandOutcome.DONE);
+            node.execute(1, 2, new CommandAction.Restart("reserved"));
+            assertRejected(node, reserved, "reserved_connections");
+
+            // These values have their uses, although the agent's own database cannot work with them.
+            try (Connection shop = DriverManager.getConnection(
+                            "jdbc:postgresql://" + node.address() + "/shop",
+                            AgentUnderTest.USER,
+                            AgentUnderTest.PASSWORD);
+                    Statement statement = shop.createStatement()) {
+                statement.execute("CREATE ACCESS METHOD columnar TYPE TABLE HANDLER heap_tableam_handler");
+            }
+            Map<String, String> legitimate = Map.of(
+                    "default_table_access_method", "columnar",
+                    "default_transaction_read_only", "on");
+            assertThat(configure(node, legitimate).outcome()).isEqualTo(CommandOutcome.DONE);
+            node.execute(1, 3, new CommandAction.Verify());
+        }
+    }
+
+    @Test
+    void keepsTlsOnWhileClientsHaveOnlyHostsslRecords() throws Exception {
+        Process openssl = new ProcessBuilder(
+                        "sh",
+                        "-ec",
+                        "openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj /CN=db; chmod 600 key")
+                .directory(directory.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(openssl.waitFor()).isZero();
+        try (AgentUnderTest node = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir())
+                .with("holdfast.agent.postgres.parameters.ssl", "on")
+                .with(
+                        "holdfast.agent.postgres.parameters.ssl_cert_file",
+                        directory.resolve("crt").toString())
+                .with(
+                        "holdfast.agent.postgres.parameters.ssl_key_file",
+                        directory.resolve("key").toString())
+                .start()) {
+            node.execute(1, 1, new CommandAction.Create());
+            Path hba = node.data().resolve("pg_hba.conf");
+            Files.writeString(hba, "hostssl shop shop 10.1.0.0/16 scram-sha-256\n", StandardOpenOption.APPEND);
+
+            Map<String, String> off = Map.of("ssl", "off");
+            assertThat(configure(node, off).outcome()).isEqualTo(CommandOutcome.FAILED);
+            assertRejected(node, off, "hostssl");
+
+            Files.writeString(hba, "host all shop 10.0.0.0/8 scram-sha-256\n", StandardOpenOption.APPEND);
+            assertThat(configure(node, off).outcome()).isEqualTo(CommandOutcome.DONE);
+        }
+    }
+
+    @Test
+    void failsOverWhileOtherClientsHoldEveryWalSender() throws Exception {
+        List<Connection> senders = new ArrayList<>();
+        try (AgentUnderTest a = smallNode("db-1");
+                AgentUnderTest b = smallNode("db-2")) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            while (senders.size() < Integer.parseInt(b.sql("SHOW max_wal_senders"))) {
+                senders.add(DriverManager.getConnection(
+                        "jdbc:postgresql://" + b.address()
+                                + "/postgres?replication=database&preferQueryMode=simple&assumeMinServerVersion=14",
+                        AgentUnderTest.USER,
+                        AgentUnderTest.PASSWORD));
+            }
+            awaitProblem(b, NodeProblem.Type.MISCONFIGURED);
+
+            switchOver(a, b);
+            b.execute(2, 4, new CommandAction.Verify());
+            assertThat(senders).filteredOn(sender -> !isValid(sender)).hasSize(1);
+        } finally {
+            for (Connection sender : senders) {
+                sender.close();
+            }
+        }
+    }
+
+    private static boolean isValid(Connection connection) {
+        try {
+            return connection.isValid(5);
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void switchesOverDuringOpenAndPreparedTransactions() throws Exception {
+        try (AgentUnderTest a = smallNode("db-1");
+                AgentUnderTest b = smallNode("db-2")) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            a.execute(1, 1, new CommandAction.Verify());
+            a.sql("CREATE TABLE orders (id int)");
+            // A prepared transaction keeps its locks on the new primary.
+            a.sql("BEGIN; LOCK holdfast_agent.ledger; INSERT INTO orders VALUES (1); PREPARE TRANSACTION 'held'");
+            try (Connection open = a.connect();
+                    Statement statement = open.createStatement()) {
+                statement.execute("SELECT pg_backup_start('forgotten', true)");
+                statement.execute("BEGIN; INSERT INTO orders VALUES (10)");
+                switchOver(a, b);
+            }
+            b.sql("INSERT INTO orders VALUES (100)");
+            assertThat(b.api()
+                            .execute(b.command(2, 4, new CommandAction.Verify()))
+                            .outcome())
+                    .isEqualTo(CommandOutcome.FAILED);
+
+            b.sql("COMMIT PREPARED 'held'");
+            b.execute(2, 5, new CommandAction.Verify());
+            assertThat(b.sql("SELECT sum(id) FROM orders")).isEqualTo("101");
+        }
+    }
+
+    private static void switchOver(AgentUnderTest from, AgentUnderTest to) {
+        SyncQuorum quorum = new SyncQuorum(1, Set.of(from.node));
+        from.execute(2, 2, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+        assertThat(from.report().stoppedCleanly()).isTrue();
+        to.execute(2, 2, new CommandAction.Detach(quorum));
+        to.execute(2, 3, new CommandAction.Promote(quorum));
+        from.execute(2, 3, to.followAction());
+    }
+
+    @Test
     void failsOverWhileSuperusersHoldEveryConnection() throws Exception {
         List<Connection> sessions = new ArrayList<>();
         try (AgentUnderTest a = smallNode("db-1");
@@ -110,6 +250,7 @@ class SessionsOnPostgresIT {
     private AgentUnderTest smallNode(String name) throws Exception {
         return new AgentUnderTest(name, directory, TestPostgresBinaries.binDir())
                 .with("holdfast.agent.postgres.parameters.max_connections", "10")
+                .with("holdfast.agent.postgres.parameters.max_prepared_transactions", "1")
                 .start();
     }
 

@@ -49,6 +49,9 @@ public final class DataDirectory {
     /** Base backups omit files with this prefix. */
     private static final String STORAGE_PROBE = "pgsql_tmp.holdfast.probe";
 
+    /** Stored in the data directory, so that it goes when the data is replaced. Base backups omit it. */
+    private static final String AHEAD = "pgsql_tmp.holdfast.ahead";
+
     private final Path path;
     private final Path configuration;
 
@@ -119,27 +122,41 @@ public final class DataDirectory {
             }
             DurableFile.writeOwnedBy(path, managedSettingsFile(), settings.render());
             Path main = configuration.resolve("postgresql.conf");
-            String content = Files.readString(main);
+            String content = readBytewise(main);
             if (content.lines().map(String::strip).noneMatch(ManagedSettings.INCLUDE::equals)) {
-                DurableFile.replaceContent(
+                writeBytewise(
                         main,
                         content + "\n# Added by the Holdfast node-agent to include the settings that it manages.\n"
                                 + ManagedSettings.INCLUDE + "\n");
             }
             Path hba = configuration.resolve("pg_hba.conf");
-            String entries = Files.readString(hba);
+            String entries = readBytewise(hba);
             String desired = HbaBlock.applyTo(
                     entries,
-                    credentials.username(),
+                    toBytewise(credentials.username()),
                     credentials.tls().isRequired(),
                     network.replicationNetworks(),
-                    network.hba(),
+                    network.hba().stream().map(DataDirectory::toBytewise).toList(),
                     clientsBlocked);
             if (!desired.equals(entries)) {
-                DurableFile.replaceContent(hba, desired);
+                writeBytewise(hba, desired);
             }
             return path;
         });
+    }
+
+    /** Maps each byte to one character, because the user's files can have any encoding. */
+    private static String readBytewise(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1);
+    }
+
+    private static void writeBytewise(Path file, String content) throws IOException {
+        DurableFile.replaceContent(file, content.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Returns the text as {@link #readBytewise} would read it from a file in UTF-8. */
+    private static String toBytewise(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     /** Writes and flushes a file in the data directory and in {@code pg_wal}, which may be on different file systems. */
@@ -205,8 +222,7 @@ public final class DataDirectory {
     /** Returns whether {@code pg_hba.conf} rejects all connections except those of the agents. */
     public boolean areClientsBlocked() throws PostgresException {
         return runFileOperation(
-                "read pg_hba.conf",
-                () -> HbaBlock.blocksClients(Files.readString(configuration.resolve("pg_hba.conf"))));
+                "read pg_hba.conf", () -> HbaBlock.blocksClients(readBytewise(configuration.resolve("pg_hba.conf"))));
     }
 
     /** Copies the user's configuration files from another data directory of this node. */
@@ -278,6 +294,26 @@ public final class DataDirectory {
     /** Returns whether this is a copy that has never been started, and so has not diverged from its source. */
     public boolean hasBackupLabel() {
         return Files.exists(path.resolve("backup_label"));
+    }
+
+    /** Returns whether this standby was found to have WAL that its primary had lost, or that cannot be ruled out. */
+    public boolean isMarkedAhead() {
+        return !Files.notExists(path.resolve(AHEAD));
+    }
+
+    /** Sets or clears the mark that {@link #isMarkedAhead} reads. */
+    public void markAhead(boolean isAhead) throws PostgresException {
+        if (isAhead == isMarkedAhead()) {
+            return;
+        }
+        runFileOperation("update " + AHEAD, () -> {
+            if (isAhead) {
+                DurableFile.write(path.resolve(AHEAD), "");
+            } else {
+                DurableFile.delete(path.resolve(AHEAD));
+            }
+            return path;
+        });
     }
 
     /** Records the fencing token of the command that cloned this directory. An empty token removes the record. */

@@ -3,6 +3,7 @@ package dev.holdfast.agent.postgres.replication;
 import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
 import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
@@ -22,6 +23,7 @@ import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,21 @@ public final class StandbySetup {
 
     /** The number of consecutive checks that must find no WAL receiver. */
     private static final int CHECKS_WITHOUT_RECEIVER = 2;
+
+    /** A standby whose upstream has a free WAL sender usually streams within this time. */
+    private static final Duration CONNECT_GRACE_PERIOD = Duration.ofSeconds(1);
+
+    /** Ends one WAL sender of another client if none is free, preferring an idle one and sparing base backups. */
+    private static final String FREE_WAL_SENDER = """
+            WITH senders AS (
+                SELECT r.*, s.slot_name FROM pg_stat_replication AS r
+                LEFT JOIN pg_replication_slots AS s ON s.active_pid = r.pid WHERE r.pid <> pg_backend_pid())
+            SELECT pid || ' (' || application_name || ')', pg_terminate_backend(pid) FROM (
+                SELECT * FROM senders
+                WHERE (SELECT count(*) FROM senders) >= current_setting('max_wal_senders')::int
+                    AND NOT EXISTS (SELECT FROM senders WHERE application_name = ?)
+                    AND application_name <> ? AND NOT starts_with(coalesce(slot_name::text, ''), ?)
+                ORDER BY state = 'backup', state <> 'startup', backend_start DESC LIMIT 1) AS chosen""";
 
     private final LocalServer local;
     private final DataDirectorySwap swap;
@@ -266,7 +283,7 @@ public final class StandbySetup {
     /** Resumes streaming after a failed clone. If the standby was stopped, the supervisor restarts it. */
     private void resumeStreaming(Endpoint upstream, PostgresException cause) throws InterruptedException {
         try {
-            if (local.isRunning()) {
+            if (local.isRunning() && !local.dataDirectory().isMarkedAhead()) {
                 local.apply(local.standbySettings(Optional.of(upstream)), false);
             }
         } catch (PostgresException e) {
@@ -446,13 +463,35 @@ public final class StandbySetup {
 
     private void awaitStreaming(Endpoint upstream) throws PostgresException, InterruptedException {
 
-        if (!ReplayWait.pollUntil(
-                local, local.timeouts().stream(), () -> local.awaitObservation().isStreamingFrom(upstream))) {
+        Poller.Condition isStreaming = () -> local.awaitObservation().isStreamingFrom(upstream);
+        if (!ReplayWait.pollUntil(local, CONNECT_GRACE_PERIOD, isStreaming)) {
+            freeWalSender(upstream);
+        }
+        if (!ReplayWait.pollUntil(local, local.timeouts().stream(), isStreaming)) {
             throw new PostgresException(
                     "The standby is not streaming from " + upstream + ". Check the server log; if the"
                             + " upstream has removed WAL that the standby needs, reinitialize the standby");
         }
         SlotAudit.dropStandbySlots(local, local.observe().slots());
+    }
+
+    /** Commits can depend on this standby, whereas another client can reconnect later. */
+    private void freeWalSender(Endpoint upstream) {
+        try {
+            local.clientFor(upstream)
+                    .queryValue(
+                            local.timeouts().call(),
+                            FREE_WAL_SENDER,
+                            local.settings().node().value(),
+                            PostgresClient.APPLICATION_NAME,
+                            SlotName.PREFIX)
+                    .ifPresent(sender -> log.warn(
+                            "Terminated WAL sender {} on {}, which had none free for this standby. Raise max_wal_senders",
+                            sender,
+                            upstream));
+        } catch (PostgresException e) {
+            log.info("Cannot list the WAL senders of {}; continuing to wait: {}", upstream, e.getMessage());
+        }
     }
 
     private void requireSameWal(ServerObservation own, Endpoint upstream, PostgresClient source)

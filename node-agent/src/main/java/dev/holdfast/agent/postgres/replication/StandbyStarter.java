@@ -98,7 +98,8 @@ public final class StandbyStarter {
     /**
      * The result of a comparison.
      *
-     * @param ahead why the standby must keep its data; empty unless it conflicts with the primary's own timeline
+     * @param ahead why the standby must keep its data; empty unless it conflicts with the primary's own timeline, or did
+     *     with that of an earlier primary and still has WAL that this one lacks
      */
     record Comparison(WalComparison.Result result, Optional<String> ahead) {}
 
@@ -106,7 +107,10 @@ public final class StandbyStarter {
     Comparison compare(PostgresClient source, ServerObservation primary) throws PostgresException {
         WalDivergence.Local own = comparison.localEnd(primary.segmentSize());
         WalComparison.Result result = comparison.compare(own, source, primary);
-        if (result != WalComparison.Result.CONFLICTING || own.timeline() != primary.timeline()) {
+        boolean isAhead = local.dataDirectory().isMarkedAhead()
+                ? result != WalComparison.Result.PREFIX
+                : result == WalComparison.Result.CONFLICTING && own.timeline() == primary.timeline();
+        if (!isAhead) {
             forgetComparison();
             return new Comparison(result, Optional.empty());
         }
@@ -114,11 +118,14 @@ public final class StandbyStarter {
         local.problems().update(PROBLEM_SOURCE, List.of(problem));
         String drift = "This node " + problem.description();
         local.driftLog().record(drift, false);
+        // After the next promotion, this WAL would look like the unacknowledged end of a former timeline.
+        local.dataDirectory().markAhead(true);
         return new Comparison(result, Optional.of(drift));
     }
 
     /** Withdraws the report that the standby is ahead, because its data, its role or its upstream is being replaced. */
-    public void forgetComparison() {
+    public void forgetComparison() throws PostgresException {
+        local.dataDirectory().markAhead(false);
         local.problems().clear(PROBLEM_SOURCE);
     }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
  * <p>PostgreSQL and {@code pg_rewind} assume that two servers have the same WAL at the same LSN of a timeline. That is
  * false after a primary was rolled back: it writes new WAL at old positions, and soon overtakes a standby that was
  * ahead. Each record contains the position of its predecessor and a checksum, so the last pages show the difference.
+ * Only intact records count, because a damaged page is no evidence against the other server.
  */
 final class WalComparison {
 
@@ -78,8 +79,10 @@ final class WalComparison {
     }
 
     /**
-     * Returns whether the last WAL before the position is known to differ. It is not known if either server has removed
-     * that segment, in which case this node cannot stream from the position either.
+     * Returns whether the last WAL before the position is known to differ. If either server has removed that segment,
+     * in which case this node cannot stream from the position either, the result of an earlier comparison stands.
+     *
+     * @throws PostgresException if either copy cannot be read, or this node's is too damaged to compare
      */
     boolean differsBefore(Lsn position, long timeline, PostgresClient source, long upstreamTimeline, long segmentSize)
             throws PostgresException {
@@ -91,21 +94,25 @@ final class WalComparison {
         Optional<WalDirectory.Excerpt> own =
                 isPastFork ? local.walDirectory().readBefore(position, timeline, segmentSize) : Optional.empty();
         if (own.isEmpty()) {
-            return false;
+            return local.dataDirectory().isMarkedAhead();
         }
         ByteBuffer expected = own.get().bytes();
         String file = "pg_wal/" + WalDirectory.segmentName(upstreamTimeline, position.value() - 1, segmentSize);
-        return source.withConnection(local.timeouts().call(), connection -> {
+        Optional<ByteBuffer> actual = source.withConnection(local.timeouts().call(), connection -> {
             try (PreparedStatement statement =
                     connection.prepareStatement("SELECT pg_read_binary_file(?, ?, ?, true)")) {
                 statement.setString(1, file);
                 statement.setLong(2, own.get().offset());
                 statement.setLong(3, expected.remaining());
                 try (ResultSet row = statement.executeQuery()) {
-                    byte[] actual = row.next() ? row.getBytes(1) : null;
-                    return actual != null && !expected.equals(ByteBuffer.wrap(actual));
+                    return Optional.ofNullable(row.next() ? row.getBytes(1) : null)
+                            .map(ByteBuffer::wrap);
                 }
             }
         });
+        if (actual.isEmpty()) {
+            return local.dataDirectory().isMarkedAhead();
+        }
+        return !expected.equals(actual.get()) && local.walDirectory().hasDifferentRecords(own.get(), actual.get());
     }
 }

@@ -39,6 +39,9 @@ public final class WalDirectory {
     private static final int PAGE_ADDRESS_OFFSET = 8;
     private static final int ALIGNMENT = 8;
 
+    /** Enough to contain whole records, even if they have full-page images. */
+    private static final int EXCERPT_PAGES = 8;
+
     private final Path directory;
 
     public WalDirectory(Path data) {
@@ -132,15 +135,16 @@ public final class WalDirectory {
         return SegmentScan.of(directory, remaining, from, Instant.MIN);
     }
 
-    /** Bytes of a segment file, which start at this offset in the file. */
-    public record Excerpt(long offset, ByteBuffer bytes) {}
+    /** Bytes of a segment file, which start at this offset in the file and at the position {@code start} in the WAL. */
+    public record Excerpt(String segment, long offset, Lsn start, ByteBuffer bytes) {}
 
     /**
-     * Returns up to two pages of the WAL that precedes the position, without the padding after a segment switch. Empty
+     * Returns the last pages of the WAL that precedes the position, without the padding after a segment switch. Empty
      * if the segment is missing or does not hold that WAL.
      */
     public Optional<Excerpt> readBefore(Lsn position, long timeline, long segmentSize) throws PostgresException {
-        Path file = directory.resolve(segmentName(timeline, position.value() - 1, segmentSize));
+        String segment = segmentName(timeline, position.value() - 1, segmentSize);
+        Path file = directory.resolve(segment);
         long end = Long.remainderUnsigned(position.value() - 1, segmentSize) + 1;
         long segmentStart = position.value() - end;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -153,15 +157,35 @@ public final class WalDirectory {
                 end = page;
                 page -= pageSize;
             }
-            long offset = Math.max(0, page - pageSize);
+            long offset = Math.max(0, page - (EXCERPT_PAGES - 1) * pageSize);
             ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(end - offset));
             WalReader.fill(channel, bytes, offset);
-            return Optional.of(new Excerpt(offset, bytes.rewind()));
+            return Optional.of(new Excerpt(segment, offset, new Lsn(segmentStart + offset), bytes.rewind()));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | ArithmeticException e) {
             throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns whether an intact record of the excerpt has another checksum in a second server's copy of these bytes.
+     * Any other difference is damage to one of the files.
+     *
+     * @throws PostgresException if the excerpt has no intact record
+     */
+    public boolean hasDifferentRecords(Excerpt own, ByteBuffer other) throws PostgresException {
+        long start = own.start().value();
+        List<Long> checksums = WalReader.findChecksums(
+                directory, own.segment(), start, start + own.bytes().limit());
+        if (checksums.isEmpty()) {
+            throw new PostgresException("The end of WAL segment " + own.segment()
+                    + " differs from the upstream's, and has no intact record to compare. Reinitialize this node");
+        }
+        return checksums.stream()
+                .mapToInt(position -> Math.toIntExact(position - start))
+                .anyMatch(index ->
+                        index + Integer.BYTES > other.limit() || own.bytes().getInt(index) != other.getInt(index));
     }
 
     /** A blank page, or one that is left over from a recycled segment, does not have its own address in its header. */

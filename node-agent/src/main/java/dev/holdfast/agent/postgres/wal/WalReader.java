@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -152,6 +153,29 @@ final class WalReader implements AutoCloseable {
                 reader -> reader.nextRecord(at.value(), Optional.empty())
                         .filter(record -> record.startsTimeline(timeline))
                         .map(record -> record.prefix().getInt(CHECKSUM_OFFSET)));
+    }
+
+    /**
+     * Returns the positions of the checksums of all intact records between two positions of one segment. Unlike
+     * recovery, this continues after a damaged record.
+     */
+    static List<Long> findChecksums(Path directory, String segment, long from, long to) throws PostgresException {
+        return withReader(directory, List.of(segment), reader -> reader.findChecksums(from, to));
+    }
+
+    private List<Long> findChecksums(long from, long to) throws IOException {
+        List<Long> checksums = new ArrayList<>();
+        long position = from;
+        while (position < to) {
+            Optional<WalRecord> found = nextRecord(position, Optional.empty()).filter(record -> record.end() <= to);
+            if (found.isPresent()) {
+                long start = found.get().recordStart();
+                boolean isOnNextPage = offsetInPage(start) + CHECKSUM_OFFSET >= page.capacity();
+                checksums.add(start + CHECKSUM_OFFSET + (isOnNextPage ? PAGE_HEADER_SIZE : 0));
+            }
+            position = alignUp(found.map(WalRecord::end).orElse(position + 1));
+        }
+        return checksums;
     }
 
     /** Implements {@link SegmentScan#of}. */
