@@ -167,6 +167,28 @@ class ProductionSetupsIT {
     }
 
     @Test
+    void doesNotRewindInPlaceUnlessItsWalCanBeReadAndSaved() throws Exception {
+        List<AgentUnderTest> nodes = clusterWithWalLink();
+        AgentUnderTest formerPrimary = nodes.getFirst();
+        String segment = formerPrimary.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
+        diverge();
+        byte[] controlFile = Files.readAllBytes(formerPrimary.data().resolve("global/pg_control"));
+
+        // A file that awaits archiving cannot be examined.
+        shell("ln -s 00000009.history wal/00000009.history; touch wal/archive_status/00000009.history.ready");
+        assertThatThrownBy(() -> formerPrimary.execute(2, 6, nodes.get(1).followAction()))
+                .hasMessageContaining("00000009.history");
+        assertThat(formerPrimary.data().resolve("global/pg_control")).hasBinaryContent(controlFile);
+
+        // The diverged WAL cannot be read.
+        shell("ln -s " + segment + " loop; mv -T loop wal/" + segment + "; rm wal/archive_status/00000009.*");
+        formerPrimary.execute(2, 7, nodes.get(1).followAction());
+        assertThat(Path.of(formerPrimary.report().retainedDirectories().getLast(), "global/pg_control"))
+                .hasBinaryContent(controlFile);
+        assertRejoinedWithWalLink(formerPrimary);
+    }
+
+    @Test
     void clonesAfterInterruptedRewindAndNeverStartsItsData() throws Exception {
         List<AgentUnderTest> nodes = clusterWithWalLink();
         AgentUnderTest formerPrimary = nodes.getFirst();

@@ -181,6 +181,18 @@ class SlotsOnPostgresIT {
         await().until(() -> second.report().slots().isEmpty());
     }
 
+    @Test
+    void keepsReportingUnusedSlotWhileSlotsCannotBeRead() throws Exception {
+        second.sql("SELECT pg_create_physical_replication_slot('barman', true)");
+        await().untilAsserted(() -> assertThat(slotProblems(second)).contains("barman"));
+
+        first.sql("SET allow_system_table_mods = on; ALTER VIEW pg_catalog.pg_replication_slots RENAME TO hidden");
+        await().until(() ->
+                second.report().exposure().conditions().replicationSlots().isEmpty());
+        await().during(Duration.ofSeconds(3)).until(() -> slotProblems(second).contains("barman"));
+        assertThat(second.sql("SELECT slot_name FROM pg_catalog.hidden")).isEqualTo("barman");
+    }
+
     private static String slotProblems(AgentUnderTest agent) {
         return problems(agent, NodeProblem.Type.REPLICATION_SLOT);
     }
