@@ -205,7 +205,10 @@ class RestoreOnPostgresIT {
                     .equals("1"));
             standby.agent.start().execute(2, 3, node.agent.followAction());
             commit.get(1, TimeUnit.MINUTES);
-            await().until(() -> standby.ledger().equals("1/1"));
+            // A commit that was still waiting when the clone began becomes visible there only after a later
+            // transaction.
+            node.insert(2, 2);
+            await().untilAsserted(() -> assertThat(standby.ledger()).isEqualTo("2/2"));
         }
     }
 
