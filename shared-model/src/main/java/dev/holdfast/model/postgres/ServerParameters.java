@@ -79,6 +79,10 @@ public final class ServerParameters {
         if (HOT_STANDBY_LIMITS.contains(name) && !value.matches("[0-9]{1,6}")) {
             return Optional.of("must be an integer");
         }
+        if (name.equals("default_transaction_isolation") && value.equalsIgnoreCase("serializable")) {
+            return Optional.of("must not be serializable, because every query on a standby would fail; set it with"
+                    + " ALTER ROLE for the roles that connect only to the primary");
+        }
         if (CLIENT_TIMEOUTS.contains(name) && isTooShort(value)) {
             return Optional.of("must be 0 or at least 10ms, and needs a unit below 100 (got " + value
                     + "); a number without a unit means milliseconds, so write 30s for 30 seconds");

@@ -26,6 +26,8 @@ class MaintenanceTasksTest {
         "transaction_timeout, 500 us, false",
         "idle_session_timeout, 60, false",
         "listen_addresses, localhost, false",
+        "default_transaction_isolation, SERIALIZABLE, false",
+        "default_transaction_isolation, repeatable read, true",
         "statement_timeout, 0, true",
         "statement_timeout, 50ms, true",
         "statement_timeout, 1s, true",
