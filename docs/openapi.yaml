@@ -913,7 +913,7 @@ paths:
           type: "string"
       - name: "confirm"
         in: "query"
-        description: "The cluster ID. Required to remove or replace the backup repository of a database, or to reset its retention to the default."
+        description: "The cluster ID. Required to remove or replace the backup repository of a database, or to change its retention so that it can keep less."
         required: false
         schema:
           type: "string"
@@ -1064,7 +1064,7 @@ paths:
           type: "string"
       - name: "confirm"
         in: "query"
-        description: "The cluster ID. Required to remove or replace the backup repository of a database, or to reset its retention to the default."
+        description: "The cluster ID. Required to remove or replace the backup repository of a database, or to change its retention so that it can keep less."
         required: false
         schema:
           type: "string"

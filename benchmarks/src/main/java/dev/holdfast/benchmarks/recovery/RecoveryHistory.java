@@ -183,7 +183,9 @@ final class RecoveryHistory {
         retention = retentionByTime && retention instanceof Retention.ByCount
                 ? new Retention.ByTime(Duration.ofMinutes(size))
                 : new Retention.ByCount(size);
-        control.patch(CLUSTER, "{\"postgresql\": {\"backup\": {\"retention\": " + retention.patch() + "}}}");
+        control.patch(
+                CLUSTER + "?confirm=" + RestoreChecker.SOURCE,
+                "{\"postgresql\": {\"backup\": {\"retention\": " + retention.patch() + "}}}");
     }
 
     private void replacePrimary(boolean crash) throws IOException, InterruptedException {

@@ -35,7 +35,7 @@ public final class ApplyCommand implements Runnable {
     @Option(
             names = "--confirm",
             paramLabel = "ID",
-            description = "Confirm that this cluster loses its backup repository or retention settings, that this"
+            description = "Confirm that this cluster loses its backup repository or keeps fewer backups, that this"
                     + " application loses all instances in a region, or that this DR plan loses steps. Repeatable.")
     private List<String> confirmed = new ArrayList<>();
 

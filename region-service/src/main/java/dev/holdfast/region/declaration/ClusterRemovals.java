@@ -5,6 +5,7 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.PgBackRestOptions;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.PostgresSettings.Listeners;
@@ -132,15 +133,35 @@ public final class ClusterRemovals {
                 .map(backup -> new BackupLocation(id, backup).stanza())
                 .filter(next -> !next.equals(stanza))
                 .ifPresent(next -> effects.add("leaves the backups in stanza " + stanza + " for stanza " + next));
-        boolean resetsRetention = after.backup()
+        after.backup()
                 .map(BackupSettings::retention)
-                .filter(retention -> retention.equals(BackupRetention.DEFAULT)
-                        && !retention.equals(current.get().retention()))
-                .isPresent();
-        if (resetsRetention) {
-            effects.add("resets postgresql.backup.retention to its default, which can delete backups");
-        }
+                .filter(retention -> canKeepLess(current.get(), retention))
+                .ifPresent(retention -> effects.add((retention.explicit()
+                                ? "changes postgresql.backup.retention"
+                                : "resets postgresql.backup.retention to its default")
+                        + ", which can delete backups that are kept now"));
         return effects;
+    }
+
+    /**
+     * A window and a number of backups cannot be compared. A declared stanza may hold adopted backups, which only the
+     * default keeps forever.
+     */
+    private static boolean canKeepLess(BackupSettings current, BackupRetention next) {
+        BackupRetention previous = current.retention();
+        if (previous.fullBackups().isPresent() && next.fullBackups().isPresent()) {
+            return next.fullBackups().get() < previous.fullBackups().get();
+        }
+        boolean exposesAdopted = !previous.explicit()
+                && next.explicit()
+                && current.pgbackrest().flatMap(PgBackRestOptions::stanza).isPresent();
+        return exposesAdopted
+                || previous.fullBackups().isPresent()
+                || next.fullBackups().isPresent()
+                || next.window()
+                                .orElse(BackupRetention.DEFAULT_WINDOW)
+                                .compareTo(previous.window().orElse(BackupRetention.DEFAULT_WINDOW))
+                        < 0;
     }
 
     /** Returns the effects of deleting the cluster; none if it has no primary and none of its nodes has joined. */

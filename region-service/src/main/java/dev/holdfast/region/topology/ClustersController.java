@@ -49,8 +49,8 @@ class ClustersController {
             Proceeds even if a cluster in service loses all serving nodes, all routes, a listener or its published \
             names. Requires the `admin` scope and a reason.""";
     private static final String CONFIRM_DESCRIPTION = """
-            The cluster ID. Required to remove or replace the backup repository of a database, or to reset its \
-            retention to the default.""";
+            The cluster ID. Required to remove or replace the backup repository of a database, or to change its \
+            retention so that it can keep less.""";
 
     private final ClusterStateStore store;
     private final WriteExecutor writes;

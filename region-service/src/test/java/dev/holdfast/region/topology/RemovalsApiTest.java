@@ -12,6 +12,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.region.ApiTest;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,35 @@ class RemovalsApiTest extends ApiTest {
 
         expectSuccess(patch(ORDERS_PATH + "?confirm=orders", change));
         assertThat(lastEvent().entry().evidence()).containsKey("confirmed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                 | {"window": "60s"}                      |      | true
+            {}                 | {"window": "30d"}                      |      | false
+            {}                 | {"window": "30d"}                      | main | true
+            {}                 | {"fullBackups": 100}                   |      | true
+            {"window": "30d"}  | {"window": "29d"}                      |      | true
+            {"window": "30d"}  | null                                   |      | true
+            {"window": "7d"}   | null                                   |      | false
+            {"fullBackups": 4} | {"fullBackups": 3}                     |      | true
+            {"fullBackups": 4} | {"fullBackups": 4}                     |      | false
+            {"fullBackups": 4} | {"fullBackups": 5}                     | main | false
+            {"fullBackups": 4} | {"fullBackups": null, "window": "90d"} |      | true
+            """)
+    void retentionThatCanKeepLessNeedsConfirmation(
+            String before, String after, @Nullable String stanza, boolean needed) {
+        declareOrders();
+        expectSuccess(patch(ORDERS_PATH + "?confirm=orders", """
+                {"postgresql": {"backup": {"repository": {"directory": "/backups"}, "retention": %s,
+                  "pgbackrest": %s}}}""".formatted(
+                        before, stanza == null ? "null" : "{\"stanza\": \"" + stanza + "\"}")));
+        String change = "{\"postgresql\": {\"backup\": {\"retention\": " + after + "}}}";
+
+        if (needed) {
+            expectProblem(patch(ORDERS_PATH, change), 409, "confirmation-required", "confirm");
+        }
+        expectSuccess(patch(ORDERS_PATH + (needed ? "?confirm=orders" : ""), change));
     }
 
     @ParameterizedTest
