@@ -53,12 +53,20 @@ public final class RecoveryPlanner {
         if (beyondWal
                 && !(archiveIsGrowing && timeline.id() == timelines.current().id())) {
             throw outsideWindow(
-                    target,
-                    target.time().isPresent()
-                            ? "after the last commit in the archived WAL"
-                            : "after the end of the archived WAL");
+                    target, target.time().map(this::describeUnarchived).orElse("after the end of the archived WAL"));
         }
         return plan;
+    }
+
+    /** Retention can remove the WAL of a replaced timeline and keep one of its backups. */
+    private String describeUnarchived(Instant time) {
+        List<RecoveryWindow> windows = windows();
+        long later =
+                windows.stream().filter(window -> time.isBefore(window.from())).count();
+        if (later == 0) {
+            return "after the last commit in the archived WAL";
+        }
+        return later == windows.size() ? "before the oldest recovery window" : "between two recovery windows";
     }
 
     /**

@@ -164,6 +164,20 @@ class RecoveryPlannerTest {
     }
 
     @Test
+    void timeOnExpiredTimelineIsBeforeOldestWindow() {
+        BackupCatalog catalog = new BackupCatalog(
+                        Optional.of("1"),
+                        Catalogs.SIZE,
+                        List.of(backup("A", 1, 2), backup("C", 2, 11)),
+                        List.of(wal(1, 2, 2), wal(2, 11, 12)),
+                        List.of(timeline(Optional.of(minute(10)), 4)))
+                .withCommits(List.of(new ArchivedCommit(2, within(12), minute(12))), List.of());
+
+        assertThatThrownBy(() -> new RecoveryPlanner(catalog).plan(at(minute(8)), false))
+                .hasMessageContaining("is before the oldest recovery window");
+    }
+
+    @Test
     void followsHistoryWhoseSwitchPointsDecrease() throws Exception {
         RecoveryPlanner planner =
                 onTimeline(timeline(Optional.empty(), 8, 4), wal(1, 1, 7), wal(2, 8, 9), wal(3, 4, 12));
