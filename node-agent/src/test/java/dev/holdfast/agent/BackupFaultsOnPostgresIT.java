@@ -2,6 +2,7 @@ package dev.holdfast.agent;
 
 import static dev.holdfast.model.backup.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.agent.CommandAction;
@@ -11,6 +12,7 @@ import dev.holdfast.api.backup.JobStatus;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupDefect;
+import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.RecoveryPlanner;
@@ -223,6 +225,10 @@ class BackupFaultsOnPostgresIT {
 
             assertThat(node.fail(location, FULL)).contains("WAL archiving is failing", "does not exist");
             assertThat(node.api().configureArchive(location).pendingSegments()).isPositive();
+            assertThatThrownBy(() -> node.api().listing(location)).hasMessageContaining("was in use, but is now empty");
+            assertThat(node.fail(location, new JobAction.ReleaseSnapshot("kept")))
+                    .contains("is now empty");
+            assertThat(node.fail(location, BackupNode.stage(LATEST))).contains("is now empty");
             assertThat(repository()).isEmptyDirectory();
 
             Files.delete(repository());
@@ -375,5 +381,23 @@ class BackupFaultsOnPostgresIT {
         assertThat(new ProcessBuilder(command).inheritIO().start().waitFor())
                 .as(command[0])
                 .isZero();
+    }
+
+    @Test
+    @Tag("system")
+    void reportsSecondRepositoryThatLinksToFirst() throws Exception {
+        BackupLocation first = location();
+        try (BackupNode node = start("", first)) {
+            Path link = Files.createSymbolicLink(directory.resolve("link"), repository());
+            BackupRepository alias =
+                    BackupNode.location(Map.of("directory", link.toString())).repository();
+            List<BackupLocation> both = new BackupLocation(
+                            first.cluster(), first.settings().withSecondRepository(Optional.of(alias)))
+                    .all();
+
+            assertThat(node.api().configureArchive(both.getLast()).error().orElseThrow())
+                    .contains("same directory");
+            node.succeed(both.getFirst(), new JobAction.ArchiveWal());
+        }
     }
 }

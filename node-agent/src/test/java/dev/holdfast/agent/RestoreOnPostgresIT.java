@@ -230,11 +230,13 @@ class RestoreOnPostgresIT {
         try (BackupNode source = new BackupNode("db-1", directory, TestPostgresBinaries.binDir(), "").create(location);
                 BackupNode copy = new BackupNode("db-2", directory, TestPostgresBinaries.binDir(), "")) {
             source.backUp(location, BackupType.FULL);
+            assertThat(source.api().configureArchive(location).hasTablespaces()).contains(false);
             source.agent.sql(
                     "CREATE TABLESPACE other LOCATION '" + Files.createDirectory(directory.resolve("other")) + "'");
             source.succeed(location, new JobAction.ArchiveWal());
             copy.agent.start();
 
+            assertThat(source.api().configureArchive(location).hasTablespaces()).contains(true);
             assertThat(source.fail(location, BackupNode.stage(LATEST))).contains("tablespaces");
             assertThat(copy.fail(location, BackupNode.stage(LATEST))).contains("could not create symbolic link");
         }

@@ -67,6 +67,11 @@ public final class BackupOperations {
     /** The parameter that names the repository of an operation, as in a {@link RecoveryTarget}. Absent for the first. */
     private static final String REPOSITORY = "repository";
 
+    /** The parameters that say where a backup was written, because a repository can be declared elsewhere later. */
+    private static final String LOCATION = "location";
+
+    private static final String STANZA = "stanza";
+
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
 
     private BackupOperations() {}
@@ -95,8 +100,12 @@ public final class BackupOperations {
     public static OperationDefinition inRepository(
             StateView view, RepositoryName repository, OperationDefinition definition) {
         ClusterId cluster = definition.subject().cluster().orElseThrow();
-        select(requireLocation(view.cluster(cluster).orElseThrow()), Optional.of(repository));
+        BackupLocation location = select(requireLocation(view.cluster(cluster).orElseThrow()), Optional.of(repository));
         Map<String, Object> parameters = new HashMap<>(definition.parameters());
+        if (definition.type().equals(BACKUP)) {
+            parameters.put(LOCATION, location.repository().location());
+            parameters.put(STANZA, location.stanza());
+        }
         if (repository != RepositoryName.FIRST) {
             parameters.put(REPOSITORY, repository.name());
         }
@@ -110,10 +119,18 @@ public final class BackupOperations {
                 String.valueOf(operation.parameters().getOrDefault(REPOSITORY, RepositoryName.FIRST)));
     }
 
+    /** Returns whether the operation is known to have been started for another location. */
+    static boolean usedOtherLocation(Operation operation, BackupLocation location) {
+        Map<String, Object> parameters = operation.parameters();
+        return parameters.containsKey(LOCATION)
+                && !(location.repository().location().equals(parameters.get(LOCATION))
+                        && location.stanza().equals(parameters.get(STANZA)));
+    }
+
     /** Returns the job of a backup or deletion. */
     static JobAction actionOf(StepGraph graph) {
         Map<String, Object> parameters = new HashMap<>(graph.operation().parameters());
-        parameters.remove(REPOSITORY);
+        List.of(REPOSITORY, LOCATION, STANZA).forEach(parameters::remove);
         return MAPPER.convertValue(parameters, JobAction.class);
     }
 

@@ -37,6 +37,10 @@ public final class BackupQueries {
     private static final ProblemType LISTING_IN_PROGRESS =
             ProblemType.of(409, "listing-in-progress", "The backup repository is being listed");
 
+    /** Why a cluster with tablespaces has no recovery window, in whole sentences. */
+    public static final String TABLESPACES = "The database has tablespaces, so Holdfast cannot restore or verify it."
+            + " Restore it with pgbackrest and --tablespace-map; see \"Without Holdfast\" in the backup guide.";
+
     static final String NO_BACKUP = "The repository has no backup yet.";
     static final String VERIFICATION_FAILED = "The last verification failed. ";
 
@@ -71,10 +75,15 @@ public final class BackupQueries {
 
         private static Optional<Operation> lastEnded(
                 StateView view, ClusterId id, RepositoryName repository, String type) {
+            Optional<BackupLocation> declared = view.cluster(id)
+                    .flatMap(BackupOperations::location)
+                    .flatMap(location -> location.select(Optional.of(repository)));
             List<Operation> ended =
                     view.operationsOfType(type, Optional.of(id), Optional.empty(), RECENT_OPERATIONS).stream()
                             .filter(operation -> operation.state().isFinal()
                                     && BackupOperations.repositoryOf(operation) == repository)
+                            .filter(operation -> declared.stream()
+                                    .noneMatch(location -> BackupOperations.usedOtherLocation(operation, location)))
                             .toList();
             return ended.stream()
                     .filter(operation -> operation.state() != OperationState.CANCELLED)
@@ -157,7 +166,11 @@ public final class BackupQueries {
                 .ifPresent(operation -> problems.add(
                         "The last backup failed. " + operation.outcome().orElse("")));
         stored.verificationFailure().ifPresent(failure -> problems.add(VERIFICATION_FAILED + failure));
-        RecoveryPlanner planner = new RecoveryPlanner(catalog, history);
+        boolean hasTablespaces = primary.flatMap(ArchiveStatus::hasTablespaces).orElse(false);
+        if (hasTablespaces) {
+            problems.add(TABLESPACES);
+        }
+        RecoveryPlanner planner = new RecoveryPlanner(hasTablespaces ? BackupCatalog.EMPTY : catalog, history);
         boolean isWalReadable = catalog.walErrors().isEmpty();
         return new RepositoryStatus(
                 location.repository().location(),

@@ -148,17 +148,26 @@ public final class JobClient {
     }
 
     /**
-     * Returns what the first of the nodes that responds knows about the repository.
+     * Returns what the first of the nodes that responds knows about the repository. It counts as uninitialized only if
+     * no other node knows better, because a new node cannot tell that from an empty mount point.
      *
      * @throws ProblemException with {@code repository-unavailable}
      *     if there is no such node, or it cannot read the repository
      */
     public RepositoryListing listing(List<Node> nodes, BackupLocation location) {
         List<String> errors = new ArrayList<>();
+        Optional<RepositoryListing> uninitialized = Optional.empty();
         for (Node node : nodes) {
             try {
-                return agentOf(node).listing(location);
+                RepositoryListing listing = agentOf(node).listing(location);
+                if (listing.catalog()
+                        .filter(catalog -> catalog.systemIdentifier().isEmpty())
+                        .isEmpty()) {
+                    return listing;
+                }
+                uninitialized = Optional.of(listing);
             } catch (RestClientResponseException e) {
+                uninitialized = Optional.empty();
                 // The other nodes would most likely get the same error, each after the same timeout.
                 errors.addFirst("On " + node.id() + ": " + CallFailures.detailOrBody(e.getResponseBodyAsString()));
                 break;
@@ -166,7 +175,7 @@ public final class JobClient {
                 errors.add("The agent of " + node.id() + " is unreachable: " + CallFailures.describe(e));
             }
         }
-        throw new ProblemException(
-                ProblemCode.REPOSITORY_UNAVAILABLE, errors.isEmpty() ? "The cluster has no node." : errors.getFirst());
+        return uninitialized.orElseThrow(() -> new ProblemException(
+                ProblemCode.REPOSITORY_UNAVAILABLE, errors.isEmpty() ? "The cluster has no node." : errors.getFirst()));
     }
 }

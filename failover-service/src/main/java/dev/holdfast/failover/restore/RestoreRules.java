@@ -1,6 +1,7 @@
 package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
 import dev.holdfast.api.backup.JobStatus;
@@ -168,9 +169,7 @@ final class RestoreRules implements OperationRules<StepCall> {
                 .map(id -> graph.step(id).orElseThrow().detail())
                 .collect(Collectors.joining(" "));
         OperationStep archiving = graph.step(RestoreOperations.ARCHIVE_WAL).orElseThrow();
-        return parameters.target().replaysAllWal()
-                        && archiving.attempts() > 0
-                        && archiving.state() != StepState.SUCCEEDED
+        return lacksLastWal()
                 ? summary + " Commits that the source had not archived are missing. " + archiving.detail()
                 : summary;
     }
@@ -232,6 +231,15 @@ final class RestoreRules implements OperationRules<StepCall> {
         if (sourceLocation.isEmpty()) {
             return PolledStep.failed("postgresql.backup was removed during the restore.");
         }
+        if (wouldLoseUnarchivedCommits()) {
+            return PolledStep.failed(
+                    "The primary is running, but its last WAL was not archived, so the restore would lose"
+                            + " commits. Repair archiving, or accept the loss with an explicit target, such as target.time set to"
+                            + " the end of the recovery window. "
+                            + graph.step(RestoreOperations.ARCHIVE_WAL)
+                                    .orElseThrow()
+                                    .detail());
+        }
         JobAction action = new JobAction.StageRestore(
                 parameters.target(),
                 parameters.reservedTimeline(),
@@ -242,15 +250,37 @@ final class RestoreRules implements OperationRules<StepCall> {
                 node, clients.jobs().run(node, recoveryJob(), sourceLocation.get(), action, LONG_TIMEOUT));
     }
 
+    /** A request without a target asks for all data, so it must not replace a running primary that has more. */
+    private boolean wouldLoseUnarchivedCommits() {
+        return parameters.inPlace()
+                && source.equals(cluster)
+                && lacksLastWal()
+                && cluster.flatMap(BackupOperations::primaryNode)
+                        .flatMap(this::reportOf)
+                        .filter(report -> report.state() == PostgresState.RUNNING)
+                        .isPresent();
+    }
+
+    private boolean lacksLastWal() {
+        OperationStep archiving = graph.step(RestoreOperations.ARCHIVE_WAL).orElseThrow();
+        return parameters.target().replaysAllWal()
+                && archiving.attempts() > 0
+                && archiving.state() != StepState.SUCCEEDED;
+    }
+
+    private Optional<AgentReport> reportOf(Node node) {
+        return Optional.ofNullable(clients.survey()
+                .queryStatus(NodeAddresses.of(List.of(node)), SOURCE_UNREACHABLE_LIMIT)
+                .reports()
+                .get(node.id()));
+    }
+
     /** The restoring agent reads the system identifier of its own cluster itself. */
     private Optional<String> otherSourceIdentifier() {
         return source.filter(_ -> !source.equals(cluster))
                 .flatMap(other -> BackupOperations.primaryNode(other)
                         .filter(primary -> BackupOperations.isHealthy(other, primary)))
-                .map(primary -> clients.survey()
-                        .queryStatus(NodeAddresses.of(List.of(primary)), SOURCE_UNREACHABLE_LIMIT)
-                        .reports()
-                        .get(primary.id()))
+                .flatMap(this::reportOf)
                 .flatMap(AgentReport::systemIdentifier);
     }
 

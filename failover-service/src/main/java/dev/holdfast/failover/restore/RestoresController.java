@@ -2,6 +2,7 @@ package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.Page;
 import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -9,6 +10,7 @@ import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.backup.BackupOperations;
+import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.backup.OperationStarter;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.maintenance.api.OperationView;
@@ -39,6 +41,7 @@ import jakarta.validation.constraints.Min;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,13 +163,39 @@ class RestoresController {
         requireAgents(request.pauses() ? List.of(input.node()) : input.nodes());
         RestoreListings listings = RestoreListings.of(jobs, input.node(), input.location());
         Optional<AgentReport> source = input.sourcePrimary().flatMap(this::reportOf);
+        Map<RepositoryName, ArchiveStatus> archives = new EnumMap<>(RepositoryName.class);
+        input.sourcePrimary()
+                .filter(_ -> source.isPresent())
+                .ifPresent(primary -> input.location()
+                        .candidates()
+                        .forEach(location -> archiveStatus(primary, request.sourceCluster(), location.name())
+                                .ifPresent(status -> archives.put(location.name(), status))));
+        if (archives.values().stream()
+                .anyMatch(status -> status.hasTablespaces().orElse(false))) {
+            rejectTablespaces(request, dryRun);
+        }
         return listings.plan(
                 input.history().map(known -> known.identifiedBy(source.flatMap(AgentReport::systemIdentifier))),
                 request.target(),
                 name -> source.filter(report -> mayHaveWritten(report, request.target()))
                                 .isPresent()
-                        && isArchiving(input.sourcePrimary().orElseThrow(), request.sourceCluster(), name),
+                        && Optional.ofNullable(archives.get(name))
+                                .filter(ArchiveStatus::works)
+                                .isPresent(),
                 dryRun);
+    }
+
+    /** Another cluster can be restored to a point before the first tablespace, but only replay shows where that is. */
+    private static void rejectTablespaces(RestoreRequest request, boolean dryRun) {
+        if (dryRun
+                || request.sourceCluster().equals(request.cluster())
+                || request.target().replaysAllWal()) {
+            throw ProblemException.ofField(
+                    NOT_RECOVERABLE,
+                    "target",
+                    BackupQueries.TABLESPACES
+                            + " A restore into a new cluster can be started with a target before the first tablespace was created.");
+        }
     }
 
     /** Returns false for an LSN that is well beyond the primary's last reported position. */
@@ -184,17 +213,15 @@ class RestoresController {
     }
 
     /** WAL that is not archived yet counts only if the primary confirms that its archiving works. */
-    private boolean isArchiving(Node primary, ClusterId source, RepositoryName name) {
+    private Optional<ArchiveStatus> archiveStatus(Node primary, ClusterId source, RepositoryName name) {
         try {
             return store.read(view -> view.cluster(source))
                     .flatMap(BackupOperations::location)
                     .flatMap(location -> location.select(Optional.of(name)))
-                    .filter(location ->
-                            jobs.agentOf(primary).configureArchive(location).works())
-                    .isPresent();
+                    .map(location -> jobs.agentOf(primary).configureArchive(location));
         } catch (RestClientException e) {
             log.debug("Cannot get the archive status of {}", primary.id(), e);
-            return false;
+            return Optional.empty();
         }
     }
 

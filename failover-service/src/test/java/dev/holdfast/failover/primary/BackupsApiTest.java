@@ -12,6 +12,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.backup.JobAction;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.backup.BackupOperations;
 import dev.holdfast.failover.backup.BackupQueries;
@@ -19,6 +20,7 @@ import dev.holdfast.failover.backup.BackupState;
 import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupSchedule;
+import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.policy.PostgresSettings;
@@ -486,5 +488,40 @@ class BackupsApiTest extends RecoveryApiTestBase {
         OperationId id = finish(accepted(mvc.perform(request))).id();
 
         assertThat(accepted(mvc.perform(request))).isEqualTo(id);
+    }
+
+    @Test
+    void unmountedRepositoryIsUnavailableEvenIfStandbysAreNew() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().add(BackupType.FULL, Optional.of("kept"));
+        backupStatus();
+        agent("b").backups.archive = Optional.empty();
+        agent("c").backups.archive = Optional.empty();
+        repository().isUnmounted = true;
+
+        for (ResultActions response : List.of(
+                read("/api/v1/snapshots?cluster=" + db),
+                mvc.perform(withScope("admin", delete("/api/v1/snapshots/" + db + "/kept"))),
+                deleteBackup("admin", "B1"),
+                postAs("operate", "/backups/verifications", ""))) {
+            response.andExpect(jsonPath("$.code").value("repository-unavailable"));
+        }
+        backupStatus().andExpect(jsonPath("$.problems", hasItem(containsString("is now empty"))));
+    }
+
+    @Test
+    void newLocationGetsFirstBackupAtOnceAndDoesNotInheritFailure() throws Exception {
+        startWithBackups(BACKUPS);
+        repository().failing.add(JobAction.TakeBackup.class);
+        OperationId failed = accepted(postAs("operate", "/backups", ""));
+        fastForwardUntil(() -> operation(failed).state().isFinal());
+        repository().failing.clear();
+
+        BackupSettings moved = HoldfastJson.jsonMapper()
+                .readValue("{\"repository\": {\"directory\": \"/new\"}}", BackupSettings.class);
+        CLUSTERS.declareBackups(db, Optional.of(moved), PostgresSettings.Bootstrap.INITDB);
+
+        backupStatus().andExpect(jsonPath("$.problems", not(hasItem(containsString("The last backup failed")))));
+        reconcileBackupsUntil(() -> !repository().backups.isEmpty());
     }
 }

@@ -53,6 +53,10 @@ final class FakeBackupAgent implements BackupAgentApi {
         volatile RepositoryListing.State listing = RepositoryListing.State.CURRENT;
         final List<Timeline> histories = new CopyOnWriteArrayList<>();
 
+        /** Only the agents that have been configured can tell that from a new repository. */
+        volatile boolean isUnmounted;
+
+        volatile boolean hasTablespaces;
         volatile boolean hasInvalidPages;
         volatile Optional<String> error = Optional.empty();
         volatile Optional<Duration> oldestPendingAge = Optional.empty();
@@ -160,7 +164,8 @@ final class FakeBackupAgent implements BackupAgentApi {
                 repository.error.isPresent() ? 7 : 0,
                 repository.error,
                 repository.oldestPendingAge,
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(this.repository.hasTablespaces));
     }
 
     @Override
@@ -191,10 +196,16 @@ final class FakeBackupAgent implements BackupAgentApi {
     public BackupCatalog catalog(BackupLocation location) {
         Repository repository = repositoryOf(location);
         agent.requireReachable();
-        repository.error.ifPresent(error -> {
-            throw new HttpClientErrorException(
-                    HttpStatus.CONFLICT, "", error.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-        });
+        if (repository.isUnmounted && archive.isEmpty()) {
+            return BackupCatalog.EMPTY;
+        }
+        repository
+                .error
+                .or(() -> Optional.of("was in use, but is now empty").filter(_ -> repository.isUnmounted))
+                .ifPresent(error -> {
+                    throw new HttpClientErrorException(
+                            HttpStatus.CONFLICT, "", error.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+                });
         return repository.catalog();
     }
 

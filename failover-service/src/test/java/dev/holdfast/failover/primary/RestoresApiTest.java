@@ -276,11 +276,49 @@ class RestoresApiTest extends RecoveryApiTestBase {
     }
 
     @Test
-    void warnsIfTheNewestWalCouldNotBeArchived() throws Exception {
+    void rejectsDatabaseWithTablespacesAndShowsNoWindow() throws Exception {
+        startCluster();
+        repository().hasTablespaces = true;
+
+        read(path("/backups"))
+                .andExpect(jsonPath("$.backups.length()").value(1))
+                .andExpect(jsonPath("$.windows").isEmpty())
+                .andExpect(jsonPath("$.archivedUntil").doesNotExist())
+                .andExpect(jsonPath("$.problems[0]", containsString("Without Holdfast")));
+        for (var request : List.of(request("?dryRun=true", ""), confirmed())) {
+            mvc.perform(request)
+                    .andExpect(jsonPath("$.code").value("target-not-recoverable"))
+                    .andExpect(content().string(containsString("tablespaces")));
+        }
+    }
+
+    @Test
+    void needsTargetIfRunningPrimaryCannotArchiveItsLastWal() throws Exception {
         startCluster();
         repository().failing.add(JobAction.ArchiveWal.class);
 
         Operation restore = finish(start());
+
+        assertThat(restore.state()).isEqualTo(OperationState.FAILED);
+        assertThat(restore.outcome().orElseThrow()).contains("explicit target", "No space left on device");
+        assertOldDataServes(restore);
+
+        finish(accepted(mvc.perform(request("", ", \"confirm\": \"DB\", \"target\": {\"lsn\": \"0/2000000\"}"))));
+        assertRestoredOn("b");
+    }
+
+    @Test
+    void warnsIfStoppedPrimaryCouldNotArchiveItsLastWal() throws Exception {
+        startCluster();
+        repository().failing.add(JobAction.ArchiveWal.class);
+        agents().forEach(agent -> agent.state = PostgresState.CRASHED);
+        OperationId id = start();
+        CLUSTERS.await(db, () -> {
+            operations.runOnce();
+            return isSuspended();
+        });
+
+        Operation restore = finish(id);
 
         assertThat(restore.state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(restore.outcome().orElseThrow()).contains("had not archived are missing", "No space left on device");

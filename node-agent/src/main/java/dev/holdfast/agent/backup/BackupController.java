@@ -80,7 +80,12 @@ class BackupController {
             return archive.status(location);
         } catch (IOException | PostgresException e) {
             return new ArchiveStatus(
-                    false, 0, Optional.of(JobRunner.describe(e)), Optional.empty(), commits.localDatabase());
+                    false,
+                    0,
+                    Optional.of(JobRunner.describe(e)),
+                    Optional.empty(),
+                    commits.localDatabase(),
+                    Optional.empty());
         }
     }
 
@@ -100,8 +105,12 @@ class BackupController {
             description = "Responds within seconds. A longer listing continues, and serves later requests.")
     RepositoryListing listing(@Valid @RequestBody BackupLocation location) throws InterruptedException {
         try {
-            return listings.list(location);
-        } catch (PostgresException e) {
+            RepositoryListing listing = listings.list(location);
+            if (listing.catalog().isPresent()) {
+                archive.requirePresent(location, listing.catalog().get());
+            }
+            return listing;
+        } catch (IOException | PostgresException e) {
             throw new ProblemException(ProblemCode.REPOSITORY_UNAVAILABLE, JobRunner.describe(e));
         }
     }

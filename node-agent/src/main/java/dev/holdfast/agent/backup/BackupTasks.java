@@ -101,8 +101,7 @@ final class BackupTasks implements JobRunner {
                 succeeded(id, removal(location).applyRetention(location.settings(), now, progress));
             case JobAction.DeleteBackups(var labels) ->
                 succeeded(id, removal(location).delete(labels));
-            case JobAction.ReleaseSnapshot(var name) ->
-                succeeded(id, releaseSnapshot(repositories.open(location), name));
+            case JobAction.ReleaseSnapshot(var name) -> succeeded(id, releaseSnapshot(location, name));
             case JobAction.ArchiveWal _ ->
                 succeeded(id, "Archived WAL up to segment " + archive.archiveCurrentSegment(location) + ".");
             case JobAction.StageRestore restore -> succeeded(id, stage(id, location, restore, progress));
@@ -231,9 +230,12 @@ final class BackupTasks implements JobRunner {
                 .findFirst();
     }
 
-    private static String releaseSnapshot(Repository repository, String name)
+    private String releaseSnapshot(BackupLocation location, String name)
             throws IOException, PostgresException, InterruptedException {
-        Optional<Backup> backup = repository.list().snapshot(name);
+        Repository repository = repositories.open(location);
+        BackupCatalog catalog = repository.list();
+        archive.requirePresent(location, catalog);
+        Optional<Backup> backup = catalog.snapshot(name);
         if (backup.isEmpty()) {
             return "The repository has no snapshot named " + name + ".";
         }
@@ -416,6 +418,7 @@ final class BackupTasks implements JobRunner {
             Repository repository, BackupLocation location, Optional<ClusterHistory> history, Progress progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
+        archive.requirePresent(location, catalog);
         // The node's timeline says nothing about promotions in another cluster.
         while (location.cluster().equals(cluster)
                 && !new RecoveryPlanner(catalog, history)

@@ -9,12 +9,14 @@ import dev.holdfast.agent.postgres.wal.SegmentScan;
 import dev.holdfast.api.backup.ArchiveStatus;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.postgres.Digest;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -77,8 +79,7 @@ final class WalArchive {
         Optional<String> stored = repository.summarize().systemIdentifier();
         if (stored.isEmpty()) {
             if (script.filter(text -> text.startsWith(owner)).isPresent()) {
-                throw new PostgresException("The " + location + " was in use, but is now empty; mount it, or declare"
-                        + " another location");
+                throw nowEmpty(location);
             }
             initialize(location, repository);
         } else if (!stored.get().equals(database)) {
@@ -89,6 +90,26 @@ final class WalArchive {
                 location,
                 header + repository.archiveScript(),
                 header + repository.restoreScript(local.settings().data()));
+    }
+
+    /**
+     * Checks that a listing without a database is that of a new repository. An empty mount point looks the same.
+     *
+     * @throws PostgresException if this node has accepted the repository before, and it is empty now
+     */
+    void requirePresent(BackupLocation location, BackupCatalog listed)
+            throws IOException, PostgresException, InterruptedException {
+        // The repository is read again, because it may have been initialized since the listing.
+        if (listed.systemIdentifier().isEmpty()
+                && scripts.read(location).isPresent()
+                && repositories.open(location).summarize().systemIdentifier().isEmpty()) {
+            throw nowEmpty(location);
+        }
+    }
+
+    private static PostgresException nowEmpty(BackupLocation location) {
+        return new PostgresException(
+                "The " + location + " was in use, but is now empty; mount it, or declare another location");
     }
 
     private void initialize(BackupLocation location, Repository repository)
@@ -154,12 +175,27 @@ final class WalArchive {
                 .orElseThrow()
                 .split(" ", 2);
         int pending = Integer.parseInt(backlog[0]);
+        Optional<String> error = pending > 0 ? scripts.lastError(location) : Optional.empty();
         return new ArchiveStatus(
                 isEnabled(),
                 pending,
-                pending > 0 ? scripts.lastError(location) : Optional.empty(),
+                error.isPresent() ? error : findAlias(location),
                 Optional.of(Duration.ofSeconds(Long.parseLong(backlog[1]))).filter(_ -> pending > 0),
-                Optional.of(local.dataDirectory().readControlFile().systemIdentifier()));
+                Optional.of(local.dataDirectory().readControlFile().systemIdentifier()),
+                Optional.of(local.dataDirectory().hasTablespaces()));
+    }
+
+    /** Reported without rejecting the repository, which would stop archiving and fill the primary's disk. */
+    private static Optional<String> findAlias(BackupLocation location) throws IOException {
+        Optional<Path> first =
+                location.settings().repository().directory().map(Path::of).filter(Files::exists);
+        Optional<Path> own = location.repository().directory().map(Path::of).filter(Files::exists);
+        return location.name() == RepositoryName.SECOND
+                        && first.isPresent()
+                        && own.isPresent()
+                        && Files.isSameFile(first.get(), own.get())
+                ? Optional.of(own.get() + " is the same directory as the first repository; declare another location")
+                : Optional.empty();
     }
 
     private boolean isEnabled() throws PostgresException {

@@ -148,6 +148,12 @@ class BackupsController {
             @Valid @RequestBody(required = false) @Nullable VerificationRequest body,
             WriteRequest write) {
         VerificationRequest request = requireNonNullElse(body, new VerificationRequest(RecoveryTarget.LATEST));
-        return operations.start(write, request, view -> BackupOperations.verify(view, id, request.target()));
+        Supplier<RepositoryListing> readable = OperationStarter.checkInAdvance(
+                () -> queries.listing(id, request.target().repository().orElse(RepositoryName.FIRST)));
+        return operations.start(write, request, view -> {
+            var verification = BackupOperations.verify(view, id, request.target());
+            var _ = readable.get();
+            return verification;
+        });
     }
 }
