@@ -13,20 +13,24 @@ import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupRetention;
 import dev.holdfast.model.backup.BackupType;
+import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.backup.RecoveryPlanner;
 import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.backup.RecoveryWindow;
 import dev.holdfast.model.backup.Timeline;
 import dev.holdfast.model.backup.WalRange;
+import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.testing.BackupTools;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,6 +196,113 @@ class DamagedBackupsOnPostgresIT {
             node.insert(4, 4);
             node.succeed(location, new JobAction.ArchiveWal());
             assertThat(window(node).until()).as("after more WAL").isBefore(times.get(2));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void goodBackupIsNotDeletedInFavorOfTruncatedOrChangedOne(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            Backup good = node.backUp(location, BackupType.FULL);
+            Backup next = node.backUp(location, BackupType.FULL);
+            JobAction deleteGood = new JobAction.DeleteBackups(List.of(good.label()));
+
+            Path ownSegment = segment(node.agent.sql("SELECT pg_walfile_name('" + next.startLsn() + "')"));
+            byte[] wal = Files.readAllBytes(ownSegment);
+            Files.write(ownSegment, new byte[0]);
+            assertThat(new RecoveryPlanner(node.api().catalog(location)).findMissingRetainedWal(location.settings()))
+                    .anyMatch(problem -> problem.contains(next.label() + " cannot be restored"));
+            assertThat(node.fail(location, deleteGood)).contains("No other backup");
+            Files.write(ownSegment, Arrays.copyOf(wal, wal.length - 10));
+            assertThat(node.fail(location, deleteGood)).contains("would replace it", "WAL segment");
+            Files.write(ownSegment, wal);
+
+            List<Path> manifests = (withPgBackRest
+                            ? Stream.of("backup.manifest", "backup.manifest.copy")
+                            : Stream.of("manifest"))
+                    .map(directoryOf(next)::resolve)
+                    .toList();
+            byte[] manifest = Files.readAllBytes(manifests.getFirst());
+            for (int length : List.of(0, 50_000, manifest.length)) {
+                for (Path file : manifests) {
+                    Files.write(file, Arrays.copyOf(manifest, length));
+                }
+                assertThat(backups(node))
+                        .as("with a manifest of %d bytes", length)
+                        .extracting(Backup::corrupt)
+                        .containsExactly(false, length < manifest.length);
+            }
+
+            // Neither the size nor the time shows this damage.
+            for (Path file : manifests) {
+                FileTime time = Files.getLastModifiedTime(file);
+                invertBytes(file);
+                Files.setLastModifiedTime(file, time);
+            }
+            assertThat(node.fail(location, deleteGood)).contains("would replace it", next.label() + " is damaged");
+            node.succeed(location, RETENTION);
+            assertThat(backups(node)).extracting(Backup::corrupt).containsExactly(false, true);
+
+            node.succeed(location, new JobAction.DeleteBackups(List.of(next.label())));
+            assertThat(backups(node)).containsExactly(good);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void verificationToEarlierTimeClearsNoFailure(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            node.backUp(location, BackupType.FULL);
+            RecoveryTarget early = LATEST.withTime(Optional.of(node.insert(1, 1)));
+            List<String> names = new ArrayList<>();
+            for (int row = 2; row <= 4; row++) {
+                node.insert(row, row);
+                names.add(node.agent.sql("SELECT pg_walfile_name(pg_current_wal_lsn())"));
+                node.succeed(location, new JobAction.ArchiveWal());
+            }
+            List<ConsistencyCheck> oneRow =
+                    List.of(new ConsistencyCheck("one-row", "postgres", "SELECT count(*) = 1 FROM ledger"));
+
+            invertBytes(segment(names.get(1)));
+            node.fail(location, verify(LATEST));
+            assertThat(node.fail(location, verify(early))).contains(names.get(1) + " is damaged");
+            assertThat(node.api().catalog(location).findFailedVerifications()).hasSize(1);
+            invertBytes(segment(names.get(1)));
+
+            node.fail(location, new JobAction.VerifyBackup(LATEST, oneRow, Map.of(), Optional.empty()));
+            assertThat(node.succeed(location, new JobAction.VerifyBackup(early, oneRow, Map.of(), Optional.empty()))
+                            .detail())
+                    .contains("still counts");
+            assertThat(node.api().catalog(location).findFailedVerifications())
+                    .singleElement()
+                    .asString()
+                    .contains("one-row returned f");
+
+            node.succeed(location, verify(LATEST));
+            assertThat(backups(node).getFirst().defect()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void emptyHistoryFileCountsAsMissing(boolean withPgBackRest) throws Exception {
+        try (BackupNode node = start(withPgBackRest)) {
+            node.backUp(location, BackupType.FULL);
+            node.restore(2, location, LATEST);
+            node.succeed(location, new JobAction.ArchiveWal());
+            Optional<ClusterHistory> history = Optional.of(new ClusterHistory(
+                    node.api().catalog(location).histories().getLast().lineage(), 2, Optional.empty()));
+            try (Stream<Path> files = Files.walk(repository())) {
+                Files.write(
+                        files.filter(file -> file.toString().contains("/00000002.history"))
+                                .findFirst()
+                                .orElseThrow(),
+                        new byte[0]);
+            }
+
+            assertThat(new RecoveryPlanner(node.api().catalog(location), history).findTimelineProblems())
+                    .anyMatch(problem -> problem.contains("history file"));
+            node.succeed(location, new JobAction.StageRestore(LATEST, 2, Optional.empty(), Map.of(), history));
         }
     }
 

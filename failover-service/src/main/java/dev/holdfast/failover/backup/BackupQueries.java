@@ -43,6 +43,7 @@ public final class BackupQueries {
 
     static final String NO_BACKUP = "The repository has no backup yet.";
     static final String VERIFICATION_FAILED = "The last verification failed. ";
+    static final String EARLIER_VERIFICATION_FAILED = "An earlier verification failed. ";
 
     private final ClusterStateStore store;
     private final JobClient jobs;
@@ -166,6 +167,9 @@ public final class BackupQueries {
                 .ifPresent(operation -> problems.add(
                         "The last backup failed. " + operation.outcome().orElse("")));
         stored.verificationFailure().ifPresent(failure -> problems.add(VERIFICATION_FAILED + failure));
+        if (stored.verificationFailure().isEmpty()) {
+            catalog.findFailedVerifications().forEach(failure -> problems.add(EARLIER_VERIFICATION_FAILED + failure));
+        }
         boolean hasTablespaces = primary.flatMap(ArchiveStatus::hasTablespaces).orElse(false);
         if (hasTablespaces) {
             problems.add(TABLESPACES);

@@ -72,8 +72,7 @@ final class BackupRules implements OperationRules<StepCall> {
             case BackupOperations.RELEASE_SNAPSHOT ->
                 onPrimary(step, "Removing the snapshot's name.", BackupOperations.actionOf(graph));
             case BackupOperations.APPLY_RETENTION -> applyRetention(step);
-            case BackupOperations.DELETE_BACKUPS ->
-                onPrimary(step, "Deleting backups.", BackupOperations.actionOf(graph));
+            case BackupOperations.DELETE_BACKUPS -> deleteBackups(step);
             case BackupOperations.VERIFY ->
                 job(
                         step,
@@ -111,6 +110,17 @@ final class BackupRules implements OperationRules<StepCall> {
         return retention
                 .withSkipReason(Optional.of(reason))
                 .withCall(() -> jobs.cancel(nodes, jobId(step)).map(_ -> new StepResult(StepState.SKIPPED, reason)));
+    }
+
+    /** Like retention, a deletion first reads a whole backup. */
+    private PolledStep deleteBackups(OperationStep step) {
+        PolledStep deletion = onPrimary(step, "Deleting backups.", BackupOperations.actionOf(graph));
+        List<Node> nodes = cluster.map(ClusterSnapshot::nodes).orElse(List.of());
+        return isBeingRestored
+                ? deletion.withCall(() -> jobs.cancel(nodes, jobId(step))
+                        .flatMap(_ ->
+                                PolledStep.failed("A restore is reading the repository. Try again when it has ended.")))
+                : deletion;
     }
 
     private PolledStep onPrimary(OperationStep step, String detail, JobAction action) {

@@ -31,7 +31,8 @@ final class BackupSignals implements SignalSource {
         Map<Boolean, List<String>> problems = status.problems().stream()
                 .filter(problem -> !(problem.endsWith(BackupQueries.NO_BACKUP)
                         && status.running().isPresent()))
-                .collect(Collectors.partitioningBy(problem -> problem.contains(BackupQueries.VERIFICATION_FAILED)));
+                .collect(Collectors.partitioningBy(problem -> problem.contains(BackupQueries.VERIFICATION_FAILED)
+                        || problem.contains(BackupQueries.EARLIER_VERIFICATION_FAILED)));
         List<Signal> signals = new ArrayList<>();
         signals.add(Signal.of(
                 AlertType.BACKUP_FAILING, labels, summarize(status, problems.getOrDefault(false, List.of()))));

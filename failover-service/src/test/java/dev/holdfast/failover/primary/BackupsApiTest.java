@@ -19,6 +19,7 @@ import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.backup.BackupState;
 import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.model.backup.Backup;
+import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
@@ -424,6 +425,19 @@ class BackupsApiTest extends RecoveryApiTestBase {
                 .isNotEmpty();
         assertThat(operationsOfType(BackupOperations.BACKUP).getFirst().startedBy())
                 .isEqualTo("schedule/backups/" + db + "/differential");
+    }
+
+    @Test
+    void passedVerificationDoesNotHideFailureThatIsStillMarked() throws Exception {
+        startWithBackups(BACKUPS);
+        Backup backup = repository().add(BackupType.FULL, Optional.empty());
+        BackupDefect failure = new BackupDefect(BackupDefect.Kind.FAILED_VERIFICATION, "Query q returned f.");
+        repository().backups.set(0, backup.withDefect(Optional.of(failure)));
+
+        finish(accepted(postAs("operate", "/backups/verifications", "{\"target\": {\"lsn\": \"0/2000000\"}}")));
+
+        assertThat(queries.status(db).problems())
+                .containsExactly("An earlier verification failed. Backup B1 has not passed since. Query q returned f.");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.startsWith;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
@@ -346,6 +347,21 @@ class RestoresApiTest extends RecoveryApiTestBase {
         startAndReach("recover");
 
         assertThat(finish(backup).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(agent("a").backups.runningJobs()).isEmpty();
+    }
+
+    @Test
+    void cancelsDeletionWhenRestoreStarts() throws Exception {
+        startCluster();
+        repository().add(BackupType.FULL, Optional.empty());
+        repository().held.addAll(List.of(JobAction.DeleteBackups.class, JobAction.StageRestore.class));
+        OperationId deletion =
+                accepted(mvc.perform(withScope("admin", delete("/api/v1/clusters/" + db + "/backups/B1"))));
+        runUntil(() -> !agent("a").backups.jobs(JobAction.DeleteBackups.class).isEmpty());
+
+        startAndReach("recover");
+
+        assertThat(finish(deletion).state()).isEqualTo(OperationState.FAILED);
         assertThat(agent("a").backups.runningJobs()).isEmpty();
     }
 

@@ -10,6 +10,7 @@ import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupCatalog;
 import dev.holdfast.model.backup.BackupDeletion;
 import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.backup.RetentionPlan;
 import dev.holdfast.model.backup.Timeline;
 import java.io.IOException;
@@ -85,8 +86,13 @@ final class BackupRemoval {
                         backup.startLsn().value() / size, (backup.stopLsn().value() - 1) / size)
                 .mapToObj(segment -> BackupCatalog.segmentName(backup.timeline(), segment, size))
                 .toList();
+        return findDamage(catalog, backup, ownWal);
+    }
+
+    private Optional<String> findDamage(BackupCatalog catalog, Backup backup, List<String> wal)
+            throws IOException, PostgresException, InterruptedException {
         // The WAL comes first, because pgbackrest verify aborts if it cannot decompress the first segment.
-        Optional<String> segment = segments.markFirstDamaged(repository, catalog, ownWal);
+        Optional<String> segment = segments.markFirstDamaged(repository, catalog, wal);
         if (segment.isPresent()) {
             return Optional.of(
                     "WAL segment %s of backup %s is damaged or unreadable.".formatted(segment.get(), backup.label()));
@@ -99,12 +105,28 @@ final class BackupRemoval {
         }
     }
 
-    /** Deletes those of the backups that still exist, and describes the result. */
-    String delete(List<String> labels) throws IOException, PostgresException, InterruptedException {
+    /**
+     * Deletes those of the backups that still exist, and describes the result.
+     *
+     * @throws PostgresException if they are still needed, or if the backup that replaces them is damaged or unreadable
+     */
+    String delete(List<String> labels, Progress progress) throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
-        Optional<String> obstacle = BackupDeletion.findObstacle(catalog, primaryHistory(catalog), labels);
-        if (obstacle.isPresent()) {
-            throw new PostgresException("Cannot delete backup " + labels.getFirst() + ". " + obstacle.get());
+        Optional<RecoveryPlan> replacement = requireDeletable(catalog, labels);
+        if (replacement.isPresent()) {
+            Backup kept = replacement.get().backup();
+            progress.report("Checking the files of backup " + kept.label());
+            Optional<String> damage =
+                    findDamage(catalog, kept, replacement.get().segmentNames().toList());
+            if (damage.isPresent()) {
+                throw refusal(labels, "The backup that would replace it cannot be restored. " + damage.get());
+            }
+            // The check can take hours, during which the node may have been demoted.
+            catalog = repository.list();
+            if (!requireDeletable(catalog, labels).stream()
+                    .allMatch(plan -> plan.backup().label().equals(kept.label()))) {
+                throw refusal(labels, "The repository changed while it was checked. Try again.");
+            }
         }
         repository.protectDamaged(catalog);
         for (Backup backup : catalog.backups().reversed()) {
@@ -113,6 +135,21 @@ final class BackupRemoval {
             }
         }
         return "Deleted " + String.join(", ", labels) + ".";
+    }
+
+    /** Returns what replaces the backups, or empty if they need no replacement. */
+    private Optional<RecoveryPlan> requireDeletable(BackupCatalog catalog, List<String> labels)
+            throws PostgresException {
+        Timeline history = primaryHistory(catalog);
+        Optional<String> obstacle = BackupDeletion.findObstacle(catalog, history, labels);
+        if (obstacle.isPresent()) {
+            throw refusal(labels, obstacle.get());
+        }
+        return BackupDeletion.findReplacement(catalog, history, labels);
+    }
+
+    private static PostgresException refusal(List<String> labels, String reason) {
+        return new PostgresException("Cannot delete backup " + labels.getFirst() + ". " + reason);
     }
 
     private Timeline primaryHistory(BackupCatalog catalog) throws PostgresException {

@@ -100,7 +100,7 @@ final class BackupTasks implements JobRunner {
             case JobAction.ApplyRetention(var now) ->
                 succeeded(id, removal(location).applyRetention(location.settings(), now, progress));
             case JobAction.DeleteBackups(var labels) ->
-                succeeded(id, removal(location).delete(labels));
+                succeeded(id, removal(location).delete(labels, progress));
             case JobAction.ReleaseSnapshot(var name) -> succeeded(id, releaseSnapshot(location, name));
             case JobAction.ArchiveWal _ ->
                 succeeded(id, "Archived WAL up to segment " + archive.archiveCurrentSegment(location) + ".");
@@ -372,7 +372,21 @@ final class BackupTasks implements JobRunner {
         // A canceled verification has found nothing.
         if (plan.isPresent() && !Thread.currentThread().isInterrupted()) {
             commits.segments().tryMarkFirstDamaged(repository, catalog, recovery.suspectSegments());
-            problems.addAll(VerificationMarks.record(repository, plan.get().backup(), startedAt, finding));
+            Backup backup = plan.get().backup();
+            Optional<Lsn> unreached = VerificationMarks.findUnreachedFailure(backup, request.target(), reached);
+            if (finding.isPresent()) {
+                // A failed replay shows no position. A snapshot has only one, so it needs none.
+                boolean failedInWal = !recovery.suspectSegments().isEmpty()
+                        && request.target().snapshot().isEmpty();
+                Optional<Lsn> position = reached.isEmpty() && failedInWal ? plan.map(RecoveryPlan::endLsn) : reached;
+                problems.addAll(VerificationMarks.recordFailure(repository, backup, finding.get(), position));
+            } else if (unreached.isPresent()) {
+                skipped.add(
+                        "An earlier verification of this backup failed by LSN %s, after the target, and still counts."
+                                .formatted(unreached.get()));
+            } else {
+                problems.addAll(VerificationMarks.recordSuccess(repository, backup, startedAt));
+            }
         }
         VerificationReport report = new VerificationReport(
                 startedAt,

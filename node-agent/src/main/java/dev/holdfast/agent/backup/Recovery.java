@@ -52,14 +52,19 @@ final class Recovery {
 
     /**
      * Serves exactly the planned files. PostgreSQL would otherwise continue on an ancestor timeline, and would treat a
-     * failure as the end of the archive unless the exit code is above 125.
+     * failure as the end of the archive unless the exit code is above 125. An empty or unreadable history file counts as
+     * missing, so that PostgreSQL reads the one that was written from the plan.
      */
     private static final String FETCH_SCRIPT = """
             work=${0%/*}
             grep -qxF "$1" "$work/planned" || exit 1
             case $1 in *.history) ;; *) echo "$1" >"$work/current" ;; esac
             sh "$work/restore" "$1" "$2" >"$work/output" 2>&1
-            case $?/$1 in 0/*) exit 0 ;; 1/*.history) exit 1 ;; esac
+            case $?/$1 in
+              0/*.history) [ -s "$2" ]; exit ;;
+              0/*) exit 0 ;;
+              */*.history) exit 1 ;;
+            esac
             echo "Cannot fetch $1 from the archive: $(cat "$work/output")" >"$work/error"
             exit 127
             """;

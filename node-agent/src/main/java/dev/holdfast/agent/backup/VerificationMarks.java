@@ -6,10 +6,13 @@ import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupDefect;
+import dev.holdfast.model.backup.RecoveryTarget;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Records in the repository what reading a backup has shown, so that retention and later restores find it. */
 final class VerificationMarks {
@@ -25,14 +28,18 @@ final class VerificationMarks {
 
     private VerificationMarks() {}
 
-    /** Marks the backup as verified if there is no finding, and returns further reasons for the verification to fail. */
-    static List<String> record(Repository repository, Backup backup, Instant startedAt, Optional<Finding> finding)
+    /** Returns the position of the backup's recorded failure if a verification stopped before it, and so cannot clear it. */
+    static Optional<Lsn> findUnreachedFailure(Backup backup, RecoveryTarget target, Optional<Lsn> reached) {
+        return backup.defect()
+                .flatMap(BackupDefect::position)
+                .filter(_ -> !target.replaysAllWal() || target.timeline().isPresent())
+                .filter(reached.orElse(Lsn.ZERO)::isBefore);
+    }
+
+    /** Marks the backup as verified, and returns further reasons for the verification to fail. */
+    static List<String> recordSuccess(Repository repository, Backup backup, Instant startedAt)
             throws InterruptedException {
         try {
-            if (finding.isPresent()) {
-                recordFailure(repository, backup, finding.get());
-                return List.of();
-            }
             if (backup.defect().isPresent()) {
                 repository.annotate(backup, Repository.DEFECT, "");
                 // amcheck does not read every page, so it cannot disprove the defects that remain.
@@ -45,18 +52,36 @@ final class VerificationMarks {
             repository.annotate(backup, Repository.VERIFIED, startedAt.toString());
             return List.of();
         } catch (IOException | PostgresException e) {
-            return List.of("Cannot record the result in the repository: " + JobRunner.describe(e));
+            return cannotRecord(e);
         }
     }
 
-    private static void recordFailure(Repository repository, Backup backup, Finding finding)
-            throws IOException, PostgresException, InterruptedException {
-        String detail = "A verification failed: " + VisibleText.sanitize(finding.detail(), MAX_DETAIL_LENGTH);
-        if (!finding.damaged().isEmpty()) {
-            markDamaged(repository, finding.damaged(), detail);
-        } else if (!backup.corrupt()) {
-            mark(repository, backup, BackupDefect.Kind.FAILED_VERIFICATION, detail);
+    /**
+     * Marks the backup or the damaged ones, and returns further reasons for the verification to fail.
+     *
+     * @param position how far a verification must replay to disprove the finding; empty if any target does
+     */
+    static List<String> recordFailure(Repository repository, Backup backup, Finding finding, Optional<Lsn> position)
+            throws InterruptedException {
+        Optional<Lsn> furthest = Stream.concat(
+                        position.stream(), backup.defect().flatMap(BackupDefect::position).stream())
+                .max(Lsn::compareTo);
+        String detail =
+                BackupDefect.describeVerification(furthest, VisibleText.sanitize(finding.detail(), MAX_DETAIL_LENGTH));
+        try {
+            if (!finding.damaged().isEmpty()) {
+                markDamaged(repository, finding.damaged(), detail);
+            } else if (!backup.corrupt()) {
+                mark(repository, backup, BackupDefect.Kind.FAILED_VERIFICATION, detail);
+            }
+            return List.of();
+        } catch (IOException | PostgresException e) {
+            return cannotRecord(e);
         }
+    }
+
+    private static List<String> cannotRecord(Exception cause) {
+        return List.of("Cannot record the result in the repository: " + JobRunner.describe(cause));
     }
 
     /** Marks the backups that hold the damaged files as corrupt, and returns a sentence that says whether it could. */

@@ -147,6 +147,29 @@ public record BackupCatalog(
         return problems;
     }
 
+    /**
+     * Describes the failed verifications that still count. One ends when its mark is cleared, or when a later backup has
+     * been verified that ended after the position of the failure.
+     */
+    public List<String> findFailedVerifications() {
+        List<String> problems = new ArrayList<>();
+        for (int index = 0; index < backups.size(); index++) {
+            Backup failed = backups.get(index);
+            if (failed.hasDefect(BackupDefect.Kind.FAILED_VERIFICATION)) {
+                BackupDefect defect = failed.defect().orElseThrow();
+                Lsn position = defect.position().orElse(Lsn.ZERO);
+                if (backups.subList(index + 1, backups.size()).stream()
+                        .filter(later ->
+                                later.verifiedAt().isPresent() && later.defect().isEmpty())
+                        .noneMatch(later -> later.timeline() > failed.timeline()
+                                || !later.stopLsn().isBefore(position))) {
+                    problems.add("Backup " + failed.label() + " has not passed since. " + defect.detail());
+                }
+            }
+        }
+        return problems;
+    }
+
     /** Returns the IDs of all timelines that have a history file, WAL or a backup. */
     public NavigableSet<Integer> timelineIds() {
         NavigableSet<Integer> ids = new TreeSet<>();
@@ -159,7 +182,7 @@ public record BackupCatalog(
     /** A history file repeats those of its ancestors, so it can take the place of one that is missing. */
     Timeline timeline(int id) {
         return histories.stream()
-                .filter(history -> history.id() == id)
+                .filter(history -> history.id() == id && history.hasHistory())
                 .findFirst()
                 .or(() -> histories.stream()
                         .filter(history -> history.forkFrom(id).isPresent())

@@ -1,5 +1,6 @@
 package dev.holdfast.model.backup;
 
+import dev.holdfast.model.postgres.Lsn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -60,16 +61,42 @@ public final class BackupDeletion {
                 : Optional.empty();
     }
 
+    /**
+     * Returns what must be intact for the backups to be deleted: the newest remaining backup among those that restore
+     * the most, with its WAL up to the end of the deleted ones. It is empty if only corrupt backups are deleted, or if
+     * none remains, which {@link #findObstacle} reports.
+     */
+    public static Optional<RecoveryPlan> findReplacement(BackupCatalog catalog, Timeline history, List<String> labels) {
+        List<Backup> deleted = catalog.backups().stream()
+                .filter(backup -> labels.contains(backup.label()) && !backup.corrupt())
+                .toList();
+        Stream<Backup> remaining = catalog.backups().stream()
+                .filter(backup ->
+                        !labels.contains(backup.label()) && backup.defect().isEmpty());
+        Lsn end = plans(catalog, history, deleted.stream())
+                .map(plan -> plan.backup().stopLsn())
+                .max(Lsn::compareTo)
+                .orElse(Lsn.ZERO);
+        return plans(catalog, history, remaining)
+                .reduce((earlier, later) -> later.lastSegment() >= earlier.lastSegment() ? later : earlier)
+                .filter(_ -> !deleted.isEmpty())
+                .map(plan -> plan.endingAt(end));
+    }
+
     /** Returns -1 if none of the backups is restorable. */
     private static long lastRestorableSegment(BackupCatalog catalog, Timeline history, Stream<Backup> backups) {
+        return plans(catalog, history, backups)
+                .mapToLong(RecoveryPlan::lastSegment)
+                .max()
+                .orElse(-1);
+    }
+
+    private static Stream<RecoveryPlan> plans(BackupCatalog catalog, Timeline history, Stream<Backup> backups) {
         RecoveryPlanner planner = new RecoveryPlanner(catalog);
         // As a restore would, this follows the repository's history file.
         Timeline archived = catalog.timeline(history.id());
         return backups.filter(
                         backup -> !backup.corrupt() && history.descendsFrom(backup) && archived.descendsFrom(backup))
-                .flatMap(backup -> planner.followWal(backup, history).stream())
-                .mapToLong(RecoveryPlan::lastSegment)
-                .max()
-                .orElse(-1);
+                .flatMap(backup -> planner.followWal(backup, history).stream());
     }
 }

@@ -126,6 +126,32 @@ class RetentionPlanTest {
     }
 
     @Test
+    void failedVerificationCountsUntilBackupAfterItsPositionIsVerified() {
+        String detail = BackupDefect.describeVerification(Optional.of(C.stopLsn()), "Query q returned f.");
+        Backup failed = A.withDefect(Optional.of(new BackupDefect(BackupDefect.Kind.FAILED_VERIFICATION, detail)));
+        Optional<Instant> verified = Optional.of(now);
+
+        assertThat(catalog(failed, B.withVerifiedAt(verified), C).findFailedVerifications())
+                .hasSize(1);
+        assertThat(catalog(failed, B, C.withVerifiedAt(verified)).findFailedVerifications())
+                .isEmpty();
+        assertThat(catalog(A.withVerifiedAt(verified), with(BackupDefect.Kind.FAILED_VERIFICATION, B))
+                        .findFailedVerifications())
+                .hasSize(1);
+    }
+
+    @Test
+    void earlierReplacementNeedsWalUpToEndOfDeletedBackup() {
+        assertThat(BackupDeletion.findReplacement(catalog(A, B, C), primary, List.of("C"))
+                        .orElseThrow())
+                .returns(B, RecoveryPlan::backup)
+                .returns(catalog().lastSegmentOf(C), RecoveryPlan::lastSegment);
+        assertThat(BackupDeletion.findReplacement(
+                        catalog(A, with(BackupDefect.Kind.DAMAGED_FILES, B)), primary, List.of("B")))
+                .isEmpty();
+    }
+
+    @Test
     void deletesNothingWhileBackupHasUnknownPosition() {
         assertThat(expired(with(BackupDefect.Kind.UNREADABLE_METADATA, A), B, C))
                 .isEmpty();

@@ -23,6 +23,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.postgres.Lsn;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -53,6 +54,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -174,12 +176,18 @@ final class DirectoryRepository implements Repository {
             WalFiles.markedBy(name, database.segmentSize()).ifPresent(damaged::add);
             Matcher segment = SEGMENT.matcher(name);
             if (segment.matches()) {
-                Instant archivedAt =
-                        Files.getLastModifiedTime(wal().resolve(name)).toInstant();
-                WalFiles.addSegment(ranges, segment.group(1), archivedAt, database.segmentSize());
+                BasicFileAttributes file = Files.readAttributes(wal().resolve(name), BasicFileAttributes.class);
+                WalFiles.addSegment(
+                        ranges, segment.group(1), file.lastModifiedTime().toInstant(), database.segmentSize());
+                if (WalFiles.isTruncated(name, file.size(), database.segmentSize())) {
+                    damaged.add(WalFiles.damaged(segment.group(1), database.segmentSize()));
+                }
             } else if (HISTORY.matcher(name).matches()) {
-                try (InputStream input = new GZIPInputStream(Files.newInputStream(wal().resolve(name)))) {
+                try (InputStream file = Files.newInputStream(wal().resolve(name));
+                        InputStream input = new GZIPInputStream(file)) {
                     timelines.add(WalFiles.timeline(name, new String(input.readAllBytes(), StandardCharsets.UTF_8)));
+                } catch (EOFException | ZipException _) {
+                    timelines.add(WalFiles.lostTimeline(name));
                 }
             }
         }
@@ -216,10 +224,12 @@ final class DirectoryRepository implements Repository {
                     Optional.of(new BackupDefect(BackupDefect.Kind.UNREADABLE_METADATA, detail)));
         }
         long missing = backup.databaseBytes() - sizeOf(directory.resolve("data"));
-        if (missing <= 0 && Files.exists(directory.resolve("manifest"))) {
+        long manifestBytes = sizeOf(directory.resolve("manifest"));
+        if (missing <= 0 && manifestBytes > 0 && manifestBytes >= backup.repositoryBytes() - backup.databaseBytes()) {
             return backup;
         }
-        String detail = missing > 0 ? missing + " bytes of its files are missing." : "Its manifest is missing.";
+        String detail =
+                missing > 0 ? missing + " bytes of its files are missing." : "Its manifest is missing or truncated.";
         return backup.withDefect(Optional.of(new BackupDefect(BackupDefect.Kind.DAMAGED_FILES, detail)));
     }
 
@@ -309,7 +319,7 @@ final class DirectoryRepository implements Repository {
                     Lsn.parse(start.group(1)),
                     stop,
                     size,
-                    size,
+                    size + Files.size(directory.resolve("manifest")),
                     List.of(),
                     Optional.ofNullable(annotations.get(SNAPSHOT)),
                     Optional.empty(),

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 /** One listing of the WAL archive of a pgBackRest stanza. Not thread-safe. */
 final class PgBackRestArchive {
 
-    private static final Pattern FILE = Pattern.compile("\"([^\"]+)\":\\{\"type\":\"file\".*\"time\":(\\d+)");
+    private static final Pattern FILE =
+            Pattern.compile("\"([^\"]+)\":\\{\"type\":\"file\",\"size\":(\\d+).*\"time\":(\\d+)");
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{16}/([0-9A-F]{24})-[0-9a-f]{40}(\\.\\w+)?");
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
 
@@ -30,6 +31,7 @@ final class PgBackRestArchive {
     private final List<AfterGap> gaps = new ArrayList<>();
     private final List<UnusableSegment> damaged = new ArrayList<>();
     private final Map<String, String> historyFiles = new TreeMap<>();
+    private final List<String> emptyHistoryFiles = new ArrayList<>();
 
     /** The size is in bytes. */
     PgBackRestArchive(long segmentSize) {
@@ -55,10 +57,18 @@ final class PgBackRestArchive {
             return;
         }
         Matcher segment = SEGMENT.matcher(file.group(1));
+        long size = Long.parseLong(file.group(2));
         if (segment.matches()) {
-            addSegment(segment.group(1), Instant.ofEpochSecond(Long.parseLong(file.group(2))));
+            addSegment(segment.group(1), Instant.ofEpochSecond(Long.parseLong(file.group(3))));
+            if (WalFiles.isTruncated(file.group(1), size, segmentSize)) {
+                damaged.add(WalFiles.damaged(segment.group(1), segmentSize));
+            }
         } else if (HISTORY.matcher(file.group(1)).matches()) {
-            historyFiles.put(file.group(1), file.group());
+            if (size == 0) {
+                emptyHistoryFiles.add(file.group(1));
+            } else {
+                historyFiles.put(file.group(1), file.group());
+            }
         } else {
             WalFiles.markedBy(file.group(1), segmentSize).ifPresent(damaged::add);
         }
@@ -96,7 +106,11 @@ final class PgBackRestArchive {
         return damaged;
     }
 
-    /** Returns the entry of each history file by its name. The entry changes when the file does. */
+    List<String> emptyHistoryFiles() {
+        return emptyHistoryFiles;
+    }
+
+    /** Returns the entry of each other history file by its name. The entry changes when the file does. */
     Map<String, String> historyFiles() {
         return historyFiles;
     }

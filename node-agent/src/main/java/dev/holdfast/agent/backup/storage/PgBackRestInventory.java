@@ -15,15 +15,17 @@ import java.util.regex.Pattern;
 
 /**
  * Finds missing and truncated files of pgBackRest backups, which {@code info} does not notice. The sizes of a backup's
- * files add up to the {@code repository.delta} that {@code info} reports, so no manifest has to be read.
+ * files add up to the {@code repository.delta} that {@code info} reports, so no manifest has to be parsed.
  */
 final class PgBackRestInventory {
 
     private static final Pattern FILE =
-            Pattern.compile("\"(\\d{8}-[^/\"]+)/(.+)\":\\{\"type\":\"file\",\"size\":(\\d+)");
+            Pattern.compile("\"(\\d{8}-[^/\"]+)/(.+)\":\\{\"type\":\"file\",\"size\":(\\d+)(,\"time\":\\d+)?");
 
     private final Map<String, Long> bytes = new HashMap<>();
     private final Set<String> withManifest = new HashSet<>();
+    private final Set<String> withUnreadableManifest = new HashSet<>();
+    private final Map<String, String> manifestEntries = new HashMap<>();
 
     /** Adds an entry of the recursive JSON listing of the stanza's backup directory. */
     void add(String entry) {
@@ -33,9 +35,23 @@ final class PgBackRestInventory {
         }
         if (file.group(2).equals("backup.manifest")) {
             withManifest.add(file.group(1));
-        } else if (!file.group(2).equals("backup.manifest.copy")) {
+        }
+        if (file.group(2).equals("backup.manifest") || file.group(2).equals("backup.manifest.copy")) {
+            manifestEntries.merge(file.group(1), file.group(), String::concat);
+        } else {
             bytes.merge(file.group(1), Long.parseLong(file.group(3)), Long::sum);
         }
+    }
+
+    /** Returns a text that changes with the size or time of the manifest or its copy; empty without a manifest. */
+    Optional<String> manifestVersion(Backup backup) {
+        return Optional.ofNullable(manifestEntries.get(backup.label()))
+                .filter(_ -> withManifest.contains(backup.label()));
+    }
+
+    /** Records that pgBackRest can load neither the manifest nor its copy. */
+    void addUnreadableManifest(Backup backup) {
+        withUnreadableManifest.add(backup.label());
     }
 
     /** Returns the backups, which must be oldest first, with the defects of their files and of their dependencies. */
@@ -60,6 +76,9 @@ final class PgBackRestInventory {
     private Optional<String> findMissingFiles(Backup backup) {
         if (!withManifest.contains(backup.label())) {
             return Optional.of("Its backup.manifest is missing.");
+        }
+        if (withUnreadableManifest.contains(backup.label())) {
+            return Optional.of("Its backup.manifest is damaged or unreadable.");
         }
         return Optional.of(backup.repositoryBytes() - bytes.getOrDefault(backup.label(), 0L))
                 .filter(missing -> missing > 0)

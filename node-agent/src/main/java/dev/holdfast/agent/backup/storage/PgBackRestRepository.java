@@ -58,6 +58,7 @@ final class PgBackRestRepository implements Repository {
     private static final Pattern MANIFEST = Pattern.compile("backup\\.manifest(\\.copy)?");
     private static final Pattern ARCHIVE_ID = Pattern.compile("[0-9.]+-\\d+");
     private static final Pattern WAL_DIRECTORY = Pattern.compile("[0-9A-F]{16}");
+    private static final Pattern DAMAGED_CONTENT = Pattern.compile("(Format|Checksum|Crypto)Error");
     private static final Pattern LINE = Pattern.compile("\n");
 
     /** A listing is a single line of JSON, with an entry for each of possibly millions of segments. */
@@ -97,7 +98,8 @@ final class PgBackRestRepository implements Repository {
     private final BackupLocation location;
     private final EngineSettings settings;
     private final PostgresBinaries binaries;
-    private final HistoryCache histories;
+    private final FileCache<Timeline> histories;
+    private final FileCache<String> manifests;
     private final Poller poller;
     private final InstantSource clock;
 
@@ -106,7 +108,8 @@ final class PgBackRestRepository implements Repository {
             BackupLocation location,
             EngineSettings settings,
             PostgresBinaries binaries,
-            HistoryCache histories,
+            FileCache<Timeline> histories,
+            FileCache<String> manifests,
             Poller poller,
             InstantSource clock) {
         this.executable = executable;
@@ -114,6 +117,7 @@ final class PgBackRestRepository implements Repository {
         this.settings = settings;
         this.binaries = binaries;
         this.histories = histories;
+        this.manifests = manifests;
         this.poller = poller;
         this.clock = clock;
     }
@@ -159,6 +163,8 @@ final class PgBackRestRepository implements Repository {
                     location + " " + archive + " " + file.getValue(),
                     () -> WalFiles.timeline(file.getKey(), query("repo-get", path))));
         }
+        wal.emptyHistoryFiles().forEach(name -> timelines.add(WalFiles.lostTimeline(name)));
+        timelines.sort(Comparator.comparingInt(Timeline::id));
         return new BackupCatalog(
                         Optional.of(database.path("system-id").asString()),
                         segmentSize,
@@ -216,6 +222,17 @@ final class PgBackRestRepository implements Repository {
                 List.of("repo-ls", "--recurse", "--output=json", "--log-level-console=error", backupPath()),
                 LISTING_TIMEOUT,
                 inventory::add);
+        for (Backup backup : backups) {
+            Optional<String> version = inventory.manifestVersion(backup);
+            if (version.isPresent()) {
+                try {
+                    manifests.get(location + " " + version.get(), () -> loadManifest(backup));
+                } catch (PostgresException e) {
+                    log.warn("Cannot load the manifest of backup {}: {}", backup.label(), e.getMessage());
+                    inventory.addUnreadableManifest(backup);
+                }
+            }
+        }
         List<Backup> assessed = inventory.assess(backups);
         if (assessed.stream().noneMatch(backup -> backup.hasDefect(BackupDefect.Kind.DAMAGED_FILES))) {
             return assessed;
@@ -225,6 +242,34 @@ final class PgBackRestRepository implements Repository {
         return assessed.stream()
                 .filter(backup -> remaining.contains(backup.label()))
                 .toList();
+    }
+
+    /**
+     * Has pgBackRest load the manifest or its copy, and compare its checksum. {@code info} exits with 0 if it cannot.
+     *
+     * @return the line with the databases that the manifest lists
+     * @throws DamagedBackupException if the content is invalid
+     * @throws PostgresException if it cannot be loaded for another reason
+     */
+    private String loadManifest(Backup backup) throws IOException, PostgresException, InterruptedException {
+        List<String> lines = new ArrayList<>();
+        run(
+                List.of(),
+                List.of("info", "--set=" + backup.label(), "--log-level-console=error"),
+                LISTING_TIMEOUT,
+                line -> lines.add(line.strip()));
+        Optional<String> databases =
+                lines.stream().filter(line -> line.startsWith("database list:")).findFirst();
+        if (databases.isPresent()) {
+            return databases.get();
+        }
+        String output = String.join(" ", lines);
+        if (output.contains("unable to load backup manifest")
+                && DAMAGED_CONTENT.matcher(output).find()) {
+            throw new DamagedBackupException(
+                    backup.label(), List.of(backup.label()), "neither its backup.manifest nor the copy is valid");
+        }
+        throw failure("info", output);
     }
 
     private List<String> listedLabels() throws IOException, PostgresException, InterruptedException {
@@ -426,6 +471,7 @@ final class PgBackRestRepository implements Repository {
             transfer(List.of(), arguments, "Copying files from backup " + backup.label(), progress);
         } catch (PostgresException e) {
             progress.report("Looking for damaged files");
+            loadManifest(backup);
             // A restore that cannot decompress a file does not name it.
             DamagedBackupException damage = verify(backup).damage().orElseThrow(() -> e);
             damage.initCause(e);
@@ -435,6 +481,7 @@ final class PgBackRestRepository implements Repository {
 
     @Override
     public void verifyFiles(Backup backup) throws IOException, PostgresException, InterruptedException {
+        loadManifest(backup);
         if (verify(backup).isValid()) {
             return;
         }

@@ -5,6 +5,7 @@ import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.model.backup.BackupEngine;
+import dev.holdfast.model.backup.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ public final class Repositories {
     private final PostgresBinaries binaries;
     private final String pgbackrest;
     private final InstantSource clock;
-    private final HistoryCache histories = new HistoryCache();
+    private final FileCache<Timeline> histories = new FileCache<>();
+    private final FileCache<String> manifests = new FileCache<>();
     private volatile boolean pgbackrestFound;
 
     /** {@code pgbackrest} is the name or path of the executable. */
@@ -67,7 +69,7 @@ public final class Repositories {
         }
         requirePgBackRest();
         return new PgBackRestRepository(
-                pgbackrest, location, local.settings(), binaries, histories, local.poller(), clock);
+                pgbackrest, location, local.settings(), binaries, histories, manifests, local.poller(), clock);
     }
 
     /** To the other engine, the directory would look like an empty repository. */

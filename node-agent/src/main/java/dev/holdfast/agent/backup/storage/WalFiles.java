@@ -18,6 +18,9 @@ public final class WalFiles {
 
     private static final int FIELD_DIGITS = 8;
 
+    /** The size of the header of a segment's first page, in bytes. */
+    private static final int MIN_SEGMENT_FILE_SIZE = 40;
+
     /** The suffix of an empty file next to a damaged segment. Retention deletes both, and pgBackRest ignores it. */
     static final String DAMAGE_MARK = ".damaged";
 
@@ -36,6 +39,25 @@ public final class WalFiles {
     public static UnusableSegment damaged(String name, long segmentSize) {
         return UnusableSegment.damaged(
                 Math.toIntExact(WalDirectory.timelineOf(name)), segmentNumber(name, segmentSize));
+    }
+
+    /**
+     * Returns whether a file is too small to hold a segment, given the highest ratio that its compression format allows.
+     * The sizes are in bytes.
+     */
+    static boolean isTruncated(String file, long size, long segmentSize) {
+        long minimum = switch (file.substring(file.lastIndexOf('.') + 1)) {
+            case "gz" -> segmentSize / 1032; // 258 bytes in 2 bits
+            case "lz4" -> segmentSize / 256;
+            case "zst" -> segmentSize / 32_768; // 128 KiB in 4 bytes
+            default -> file.contains(".") ? 0 : segmentSize;
+        };
+        return size < Math.max(minimum, MIN_SEGMENT_FILE_SIZE);
+    }
+
+    /** Returns the timeline of a history file that has lost its content. Its ID still counts as used. */
+    static Timeline lostTimeline(String fileName) {
+        return Timeline.withoutHistory(Math.toIntExact(WalDirectory.timelineOf(fileName)));
     }
 
     /** Returns the number of the segment with this name. */

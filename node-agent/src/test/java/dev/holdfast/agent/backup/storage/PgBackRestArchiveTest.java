@@ -16,7 +16,7 @@ class PgBackRestArchiveTest {
     /** Each file is dated with its segment number. */
     private static PgBackRestArchive add(PgBackRestArchive archive, String suffix, long... segments) {
         for (long segment : segments) {
-            archive.add("\"0000000100000000/%s%s\":{\"type\":\"file\",\"size\":9,\"time\":%d"
+            archive.add("\"0000000100000000/%s%s\":{\"type\":\"file\",\"size\":900,\"time\":%d"
                     .formatted(BackupCatalog.segmentName(1, segment, SIZE), suffix, segment));
         }
         return archive;
@@ -35,6 +35,16 @@ class PgBackRestArchiveTest {
 
         assertThat(second.lastOvertakenAt(List.of())).isEmpty();
         assertThat(second.ranges()).containsExactly(new WalRange(1, 1, 4, Instant.ofEpochSecond(4)));
+    }
+
+    @Test
+    void segmentThatIsTooSmallForItsFormatIsDamaged() {
+        PgBackRestArchive archive = addSegments(new PgBackRestArchive(SIZE), 1);
+        add(archive, "-" + "a".repeat(40) + ".gz", 2);
+        add(archive, "-" + "a".repeat(40) + ".bz2", 3);
+        add(archive, "-" + "a".repeat(40), 4);
+
+        assertThat(archive.damaged()).containsExactly(UnusableSegment.damaged(1, 2), UnusableSegment.damaged(1, 4));
     }
 
     @Test
