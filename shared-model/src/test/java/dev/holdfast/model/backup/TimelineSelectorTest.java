@@ -128,6 +128,6 @@ class TimelineSelectorTest {
         assertThatThrownBy(
                         () -> planner.plan(LATEST.withTime(Optional.of(minute(9).plusSeconds(1))), true))
                 .as("the replaced timeline does not grow")
-                .hasMessageContaining("after the last commit");
+                .hasMessageContaining("between two recovery windows");
     }
 }
