@@ -32,7 +32,7 @@ public record BackupDefect(Kind kind, String detail) {
         INVALID_PAGES,
         /** Files of the backup or of one that it depends on are missing or damaged. */
         DAMAGED_FILES,
-        /** The backup's description is lost, so its LSNs and its snapshot name are unknown. */
+        /** The description of the backup, or of one that it depends on, cannot be read. Its files may be intact. */
         UNREADABLE_METADATA,
         /** Its last verification failed for a reason that may lie elsewhere, such as in the WAL or in an index. */
         FAILED_VERIFICATION

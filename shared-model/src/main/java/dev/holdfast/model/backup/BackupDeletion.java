@@ -25,7 +25,7 @@ public final class BackupDeletion {
 
     /**
      * Returns why the backups must not be deleted, or empty if they may be. Another backup must remain that restores the
-     * cluster at least as far as any of them does.
+     * cluster at least as far as any of them does, or to the end of the archive if one of them is unreadable.
      *
      * @param history the timeline of the primary
      * @param labels may include backups that are already deleted
@@ -51,11 +51,15 @@ public final class BackupDeletion {
             return Optional.of("Other backups depend on it: %s. Delete them first, or set cascade to delete them too."
                     .formatted(String.join(", ", dependents)));
         }
-        long reach = lastRestorableSegment(
-                catalog,
-                history,
-                remaining.stream().filter(backup -> backup.defect().isEmpty()));
-        return reach < 0 || reach < lastRestorableSegment(catalog, history, deleted.stream())
+        long required = lastRestorableSegment(catalog, history, deleted.stream());
+        boolean unknown = includesUnreadable(catalog, labels);
+        return plans(
+                                catalog,
+                                history,
+                                remaining.stream()
+                                        .filter(backup -> backup.defect().isEmpty()))
+                        .noneMatch(plan -> plan.lastSegment() >= required
+                                && (!unknown || plan.missingSegment().isEmpty()))
                 ? Optional.of(
                         "No other backup is known to restore the cluster's latest data. Take a full backup first.")
                 : Optional.empty();
@@ -63,7 +67,7 @@ public final class BackupDeletion {
 
     /**
      * Returns what must be intact for the backups to be deleted: the newest remaining backup among those that restore
-     * the most, with its WAL up to the end of the deleted ones. It is empty if only corrupt backups are deleted, or if
+     * the most, with its WAL up to the end of the deleted ones. It is empty if all of those are known to be damaged, or if
      * none remains, which {@link #findObstacle} reports.
      */
     public static Optional<RecoveryPlan> findReplacement(BackupCatalog catalog, Timeline history, List<String> labels) {
@@ -77,10 +81,18 @@ public final class BackupDeletion {
                 .map(plan -> plan.backup().stopLsn())
                 .max(Lsn::compareTo)
                 .orElse(Lsn.ZERO);
-        return plans(catalog, history, remaining)
-                .reduce((earlier, later) -> later.lastSegment() >= earlier.lastSegment() ? later : earlier)
-                .filter(_ -> !deleted.isEmpty())
-                .map(plan -> plan.endingAt(end));
+        Optional<RecoveryPlan> best = plans(catalog, history, remaining)
+                .reduce((earlier, later) -> later.lastSegment() >= earlier.lastSegment() ? later : earlier);
+        return includesUnreadable(catalog, labels)
+                ? best
+                : best.filter(_ -> !deleted.isEmpty()).map(plan -> plan.endingAt(end));
+    }
+
+    /** An unreadable backup is not restored, but it may be intact, and how far it reaches is unknown. */
+    private static boolean includesUnreadable(BackupCatalog catalog, List<String> labels) {
+        return catalog.backups().stream()
+                .anyMatch(backup ->
+                        labels.contains(backup.label()) && backup.hasDefect(BackupDefect.Kind.UNREADABLE_METADATA));
     }
 
     /** Returns -1 if none of the backups is restorable. */

@@ -152,6 +152,20 @@ class RetentionPlanTest {
     }
 
     @Test
+    void unreadableBackupNeedsReplacementThatReachesEndOfArchive() {
+        Backup unreadable = with(BackupDefect.Kind.UNREADABLE_METADATA, B);
+        assertThat(BackupDeletion.findReplacement(catalog(A, unreadable), primary, List.of("B")))
+                .map(RecoveryPlan::backup)
+                .contains(A);
+        assertThat(obstacle(List.of("B"), A, unreadable)).isEmpty();
+
+        archive = List.of(wal(1, 2, 2), wal(1, 5, 9));
+        assertThat(obstacle(List.of("B"), A, unreadable)).contains("No other backup");
+        assertThat(obstacle(List.of("B"), A, with(BackupDefect.Kind.DAMAGED_FILES, B)))
+                .isEmpty();
+    }
+
+    @Test
     void deletesNothingWhileBackupHasUnknownPosition() {
         assertThat(expired(with(BackupDefect.Kind.UNREADABLE_METADATA, A), B, C))
                 .isEmpty();

@@ -1,5 +1,6 @@
 package dev.holdfast.agent.backup.storage;
 
+import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
@@ -24,7 +25,7 @@ final class PgBackRestInventory {
 
     private final Map<String, Long> bytes = new HashMap<>();
     private final Set<String> withManifest = new HashSet<>();
-    private final Set<String> withUnreadableManifest = new HashSet<>();
+    private final Map<String, BackupDefect> manifestDefects = new HashMap<>();
     private final Map<String, String> manifestEntries = new HashMap<>();
 
     /** Adds an entry of the recursive JSON listing of the stanza's backup directory. */
@@ -49,9 +50,15 @@ final class PgBackRestInventory {
                 .filter(_ -> withManifest.contains(backup.label()));
     }
 
-    /** Records that pgBackRest can load neither the manifest nor its copy. */
-    void addUnreadableManifest(Backup backup) {
-        withUnreadableManifest.add(backup.label());
+    /** Records why pgBackRest can load neither the manifest nor its copy. */
+    void addManifestFailure(Backup backup, PostgresException failure) {
+        manifestDefects.put(
+                backup.label(),
+                failure instanceof DamagedBackupException
+                        ? damaged("Its backup.manifest is damaged.")
+                        : new BackupDefect(
+                                BackupDefect.Kind.UNREADABLE_METADATA,
+                                "Its backup.manifest cannot be read: " + failure.getMessage()));
     }
 
     /** Returns the backups, which must be oldest first, with the defects of their files and of their dependencies. */
@@ -60,7 +67,8 @@ final class PgBackRestInventory {
         for (Backup backup : backups) {
             Optional<BackupDefect> damage = findMissingFiles(backup)
                     .or(() -> findDamagedDependency(backup, assessed))
-                    .map(detail -> new BackupDefect(BackupDefect.Kind.DAMAGED_FILES, detail));
+                    .or(() -> Optional.ofNullable(manifestDefects.get(backup.label())))
+                    .or(() -> findUnreadableDependency(backup, assessed));
             Backup result = backup.withDefect(damage.or(backup::defect));
             boolean inheritsUncheckedFiles = backup.dependsOn().stream()
                     .flatMap(label -> Optional.ofNullable(assessed.get(label)).stream())
@@ -73,25 +81,36 @@ final class PgBackRestInventory {
     }
 
     /** With hard links, a backup's directory also holds the files of its dependencies, so a larger sum is no defect. */
-    private Optional<String> findMissingFiles(Backup backup) {
+    private Optional<BackupDefect> findMissingFiles(Backup backup) {
         if (!withManifest.contains(backup.label())) {
-            return Optional.of("Its backup.manifest is missing.");
-        }
-        if (withUnreadableManifest.contains(backup.label())) {
-            return Optional.of("Its backup.manifest is damaged or unreadable.");
+            return Optional.of(damaged("Its backup.manifest is missing."));
         }
         return Optional.of(backup.repositoryBytes() - bytes.getOrDefault(backup.label(), 0L))
                 .filter(missing -> missing > 0)
-                .map(missing -> missing + " bytes of its files are missing.");
+                .map(missing -> damaged(missing + " bytes of its files are missing."));
     }
 
     /** Invalid pages need no such rule: pgBackRest flags exactly the backups that refer to a file with such pages. */
-    private static Optional<String> findDamagedDependency(Backup backup, Map<String, Backup> earlier) {
+    private static Optional<BackupDefect> findDamagedDependency(Backup backup, Map<String, Backup> earlier) {
         return backup.dependsOn().stream()
                 .filter(label -> Optional.ofNullable(earlier.get(label))
                         .filter(base -> !base.hasDefect(BackupDefect.Kind.DAMAGED_FILES))
                         .isEmpty())
                 .findFirst()
-                .map(label -> "It depends on backup " + label + ", which is missing or damaged.");
+                .map(label -> damaged("It depends on backup " + label + ", which is missing or damaged."));
+    }
+
+    private static Optional<BackupDefect> findUnreadableDependency(Backup backup, Map<String, Backup> earlier) {
+        return earlier.values().stream()
+                .filter(base -> backup.dependsOn().contains(base.label())
+                        && base.hasDefect(BackupDefect.Kind.UNREADABLE_METADATA))
+                .findFirst()
+                .map(base -> new BackupDefect(
+                        BackupDefect.Kind.UNREADABLE_METADATA,
+                        "It depends on backup " + base.label() + ", which cannot be read."));
+    }
+
+    private static BackupDefect damaged(String detail) {
+        return new BackupDefect(BackupDefect.Kind.DAMAGED_FILES, detail);
     }
 }

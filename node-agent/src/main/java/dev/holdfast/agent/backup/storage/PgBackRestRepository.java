@@ -229,12 +229,12 @@ final class PgBackRestRepository implements Repository {
                     manifests.get(location + " " + version.get(), () -> loadManifest(backup));
                 } catch (PostgresException e) {
                     log.warn("Cannot load the manifest of backup {}: {}", backup.label(), e.getMessage());
-                    inventory.addUnreadableManifest(backup);
+                    inventory.addManifestFailure(backup, e);
                 }
             }
         }
         List<Backup> assessed = inventory.assess(backups);
-        if (assessed.stream().noneMatch(backup -> backup.hasDefect(BackupDefect.Kind.DAMAGED_FILES))) {
+        if (assessed.stream().noneMatch(Backup::corrupt)) {
             return assessed;
         }
         // A backup that was deleted during the listing is not a damaged one.

@@ -5,8 +5,10 @@ import static dev.holdfast.model.backup.BackupIntegrity.CORRUPT;
 import static dev.holdfast.model.backup.BackupIntegrity.NOT_CHECKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.BackupBuilder;
+import dev.holdfast.model.backup.BackupDefect;
 import dev.holdfast.model.backup.BackupIntegrity;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.postgres.Lsn;
@@ -65,6 +67,20 @@ class PgBackRestInventoryTest {
 
         list(FULL, "bundle/2", 40);
         assertThat(assess(FULL, DIFFERENTIAL)).containsExactly(CLEAN, CLEAN);
+    }
+
+    @Test
+    void onlyInvalidManifestIsDamage() {
+        listComplete(FULL);
+        listComplete(DIFFERENTIAL);
+
+        inventory.addManifestFailure(FULL, new PostgresException("no result within 25 s"));
+        assertThat(inventory.assess(List.of(FULL, DIFFERENTIAL)))
+                .allMatch(backup -> backup.hasDefect(BackupDefect.Kind.UNREADABLE_METADATA));
+
+        inventory.addManifestFailure(FULL, new DamagedBackupException(FULL.label(), List.of(), "invalid checksum"));
+        assertThat(inventory.assess(List.of(FULL, DIFFERENTIAL)))
+                .allMatch(backup -> backup.hasDefect(BackupDefect.Kind.DAMAGED_FILES));
     }
 
     @Test
