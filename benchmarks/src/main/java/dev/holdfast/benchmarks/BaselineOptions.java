@@ -11,12 +11,28 @@ public final class BaselineOptions {
             names = "--baseline-cache",
             paramLabel = "FOLDER",
             defaultValue = "${env:HOLDFAST_BASELINE_CACHE:-${sys:holdfast.home}/benchmarks/target/baseline}",
-            description = "Keeps the build of " + Build.BASELINE
+            description = "Keeps the builds of earlier commits"
                     + " (default: HOLDFAST_BASELINE_CACHE, or benchmarks/target/baseline).")
     private Path cache = Path.of("");
 
+    @Option(
+            names = "--baseline-commit",
+            paramLabel = "COMMIT",
+            description = "The commit to compare with (default: ${DEFAULT-VALUE}).")
+    private String commit;
+
+    /** Creates the options with {@link Build#BASELINE} as the default commit. */
+    public BaselineOptions() {
+        this(Build.BASELINE);
+    }
+
+    /** Creates the options with the given default commit. */
+    public BaselineOptions(String commit) {
+        this.commit = commit;
+    }
+
     /** Returns the baseline, and builds it unless an earlier run has done so. */
     public Build build() throws IOException, InterruptedException {
-        return Build.baseline(cache);
+        return Build.baseline(cache, commit);
     }
 }

@@ -19,26 +19,28 @@ import java.util.Map;
  */
 public record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
 
+    /** The default baseline, whose API had other names. */
     public static final String BASELINE = "f399b9d7";
 
     /** The control services, in startup order. */
     public static final List<String> SERVICES = List.of(Services.REGION, Services.HEALTH, Services.FAILOVER);
 
     public static Build current() {
-        return new Build(
-                Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath(),
-                Arrays.stream(Scope.values()).map(Scope::name).toList(),
-                Map.of());
+        return withCurrentApi(Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath());
     }
 
-    /** Builds {@link #BASELINE} in a subdirectory of {@code cache}, unless an earlier run has done so. */
-    static Build baseline(Path cache) throws IOException, InterruptedException {
-        Path home = Files.createDirectories(cache.resolve(BASELINE)).toAbsolutePath();
+    private static Build withCurrentApi(Path home) {
+        return new Build(home, Arrays.stream(Scope.values()).map(Scope::name).toList(), Map.of());
+    }
+
+    /** Builds the commit in a subdirectory of {@code cache}, unless an earlier run has done so. */
+    static Build baseline(Path cache, String commit) throws IOException, InterruptedException {
+        Path home = Files.createDirectories(cache.resolve(commit)).toAbsolutePath();
         Path marker = home.resolve("built-with-quickstart");
         if (!Files.exists(marker)) {
-            System.out.println("building " + BASELINE + " in " + home);
+            System.out.println("building " + commit + " in " + home);
             String repository = current().home().toString();
-            run(home, "git", "-C", repository, "archive", "-o", home + "/source.tar", BASELINE);
+            run(home, "git", "-C", repository, "archive", "-o", home + "/source.tar", commit);
             run(home, "tar", "-xf", "source.tar");
             run(
                     home,
@@ -52,6 +54,9 @@ public record Build(Path home, List<String> scopes, Map<String, String> formerNa
                     "-am",
                     "package");
             Files.createFile(marker);
+        }
+        if (!commit.equals(BASELINE)) {
+            return withCurrentApi(home);
         }
         return new Build(
                 home,

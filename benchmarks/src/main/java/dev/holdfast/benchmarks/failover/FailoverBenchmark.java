@@ -3,7 +3,6 @@ package dev.holdfast.benchmarks.failover;
 import dev.holdfast.benchmarks.BaselineOptions;
 import dev.holdfast.benchmarks.Benchmark;
 import dev.holdfast.benchmarks.BenchmarkResult;
-import dev.holdfast.benchmarks.Build;
 import dev.holdfast.benchmarks.ExternalPrograms;
 import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.endtoend.DatabaseControl.Durability;
@@ -77,8 +76,8 @@ final class FailoverBenchmark extends Benchmark {
 
     @Option(
             names = "--baseline",
-            description = "Instead, compare the first crash and the first switchover of a new quickstart with "
-                    + Build.BASELINE + ".")
+            description =
+                    "Instead, compare the first crash and the first switchover of a new quickstart with an earlier commit.")
     private boolean baseline;
 
     @Option(

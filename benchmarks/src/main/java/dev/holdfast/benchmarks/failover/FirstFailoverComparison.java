@@ -35,7 +35,7 @@ record FirstFailoverComparison(Build baseline, List<Fault> faults, List<String> 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     BenchmarkResult measure(Path data) throws Exception {
-        MarkdownTable table = new MarkdownTable("Fault", "Outages of " + Build.BASELINE + " (ms)", "Outages (ms)");
+        MarkdownTable table = new MarkdownTable("Fault", "Outages of the baseline (ms)", "Outages (ms)");
         ResultLine line = new ResultLine();
         List<WriteTraffic.Result> all = new ArrayList<>();
         for (Fault fault : faults) {

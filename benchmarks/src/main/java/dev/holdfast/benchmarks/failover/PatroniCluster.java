@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class PatroniCluster implements ClusterUnderTest {
 
-    private static final List<String> NODES = List.of("patroni-1", "patroni-2", "patroni-3");
+    static final List<String> NODES = List.of("patroni-1", "patroni-2", "patroni-3");
 
     /** Higher than the network numbers of the Holdfast cluster. */
     private static final int FIRST_NETWORK = 21;

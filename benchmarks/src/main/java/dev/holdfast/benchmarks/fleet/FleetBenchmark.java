@@ -90,7 +90,7 @@ final class FleetBenchmark extends Benchmark {
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
         if (parts.contains(Part.IDLE)) {
-            double baseline = idleRate(Build.BASELINE, baselineOptions.build(), data);
+            double baseline = idleRate("baseline", baselineOptions.build(), data);
             double current = idleRate("current", Build.current(), data);
             resultLine
                     .add("idle_transactions_ratio", current / baseline)

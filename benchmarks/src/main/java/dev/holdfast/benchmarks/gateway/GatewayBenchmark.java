@@ -69,7 +69,7 @@ final class GatewayBenchmark extends Benchmark {
 
     @Option(
             names = "--baseline",
-            description = "Instead, compare the first minute and the memory of a new gateway with " + Build.BASELINE
+            description = "Instead, compare the first minute and the memory of a new gateway with an earlier commit"
                     + ", and its CPU time with Spring Cloud Gateway and with the access log enabled. Linux only.")
     private boolean baseline;
 
@@ -113,7 +113,7 @@ final class GatewayBenchmark extends Benchmark {
             ColdStart before;
             try (RunningQuickstart quickstart =
                     RunningQuickstart.startFrom(baselineOptions.build().home(), data.resolve("baseline"), topology)) {
-                before = measureColdStart(Build.BASELINE, quickstart, nodes);
+                before = measureColdStart("baseline", quickstart, nodes);
             }
             try (RunningQuickstart quickstart =
                     RunningQuickstart.startFrom(Build.current().home(), data.resolve("holdfast"), topology)) {

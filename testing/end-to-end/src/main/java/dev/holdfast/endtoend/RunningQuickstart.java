@@ -315,7 +315,7 @@ public final class RunningQuickstart implements AutoCloseable {
     }
 
     /** Returns the PIDs currently in {@code processes.json}, by process name. */
-    Map<String, Long> processes() {
+    public Map<String, Long> processes() {
         try {
             Map<String, Long> processes = new LinkedHashMap<>();
             JSON.readTree(Files.readString(data().resolve("processes.json")))
