@@ -18,7 +18,7 @@ WORKDIR /source
 COPY --from=sources /source ./
 RUN set -e; \
     modules="gateway-service health-service failover-service region-service node-agent"; \
-    ./mvnw -B -ntp -q -Dquick -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),cli" -am package; \
+    ./mvnw -B -ntp -q -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,),cli" -am package; \
     for module in $modules; do \
       java -Djarmode=tools -jar "$module/target/$module.jar" extract --layers \
         --application-filename application.jar --destination "/layers/$module"; \

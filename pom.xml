@@ -32,8 +32,6 @@
     <module>cli</module>
     <module>quickstart-launcher</module>
     <module>testing/end-to-end</module>
-    <module>benchmarks/spring-cloud-gateway</module>
-    <module>benchmarks</module>
   </modules>
 
   <properties>
@@ -72,6 +70,7 @@
     <checker-qual.version>3.55.1</checker-qual.version>
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
@@ -79,6 +78,8 @@
     <tests.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jit>
     <!-- Verifying the bytecode of thousands of library classes in every test JVM adds only startup time. -->
     <tests.jvm>${tests.jit} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</tests.jvm>
+    <!-- Set by the coverage profile. -->
+    <tests.agent/>
     <spring-boot.aot.jvmArguments>-XX:TieredStopAtLevel=1</spring-boot.aot.jvmArguments>
 
     <!-- Test selection; the profiles named-it and system change it. See CONTRIBUTING.md. -->
@@ -308,28 +309,7 @@
           <configuration>
             <release>${java.version}</release>
             <parameters>true</parameters>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF</arg>
-            </compilerArgs>
             <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-              <path>
-                <groupId>org.springframework.boot</groupId>
-                <artifactId>spring-boot-configuration-processor</artifactId>
-              </path>
               <path>
                 <groupId>io.soabase.record-builder</groupId>
                 <artifactId>record-builder-processor</artifactId>
@@ -344,7 +324,7 @@
           <configuration>
             <excludedGroups>system</excludedGroups>
             <!-- The two properties enable ExternalProcessCheck. -->
-            <argLine>${tests.jvm} -Dholdfast.test.unit=true -Djunit.jupiter.extensions.autodetection.enabled=true</argLine>
+            <argLine>@{tests.agent} ${tests.jvm} -Dholdfast.test.unit=true -Djunit.jupiter.extensions.autodetection.enabled=true</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -360,7 +340,7 @@
           <!-- The Spring Boot parent binds the goals and puts target/classes, not the repackaged jar, on the class path. -->
           <configuration>
             <groups>${tests.it.tags}</groups>
-            <argLine>${tests.jvm}</argLine>
+            <argLine>@{tests.agent} ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -417,18 +397,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
@@ -436,64 +404,88 @@
   </build>
 
   <profiles>
-    <!-- -Dquick compiles without static analysis and format checks. The quickstart and the image build use it. -->
+    <!-- ./mvnw -Panalysis test-compile checks the format, and fails on warnings of javac, Error Prone and NullAway. -->
     <profile>
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
+      <id>analysis</id>
       <build>
+        <!-- The classes of a normal build look up to date, so they would escape the analysis. -->
+        <directory>${project.basedir}/target/analysis</directory>
         <pluginManagement>
           <plugins>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <compilerArgs combine.self="override"/>
-                <annotationProcessorPaths combine.self="override">
+                <compilerArgs>
+                  <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.children="append">
                   <path>
-                    <groupId>io.soabase.record-builder</groupId>
-                    <artifactId>record-builder-processor</artifactId>
-                    <version>${record-builder.version}</version>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
                   </path>
                 </annotationProcessorPaths>
-                <!-- The compiler plugin creates these directories, which activates the after-quick profile. -->
-                <generatedSourcesDirectory>${project.build.directory}/quick-build/main</generatedSourcesDirectory>
-                <generatedTestSourcesDirectory>${project.build.directory}/quick-build/test</generatedTestSourcesDirectory>
               </configuration>
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
-    <!-- Deletes the classes of a quick build. They look up to date, so they would escape static analysis. -->
+    <!-- The scripts in benchmarks/ use this profile. -->
     <profile>
-      <id>after-quick</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-        <file>
-          <exists>${basedir}/target/quick-build</exists>
-        </file>
-      </activation>
+      <id>benchmarks</id>
+      <modules>
+        <module>benchmarks/spring-cloud-gateway</module>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+    <!-- ./mvnw verify -Pcoverage writes a report to testing/coverage/target/site/jacoco-aggregate. -->
+    <profile>
+      <id>coverage</id>
+      <modules>
+        <module>testing/coverage</module>
+      </modules>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
             <executions>
               <execution>
-                <id>discard-quick-build</id>
-                <phase>initialize</phase>
                 <goals>
-                  <goal>clean</goal>
+                  <goal>prepare-agent</goal>
                 </goals>
+                <configuration>
+                  <propertyName>tests.agent</propertyName>
+                  <includes>
+                    <include>dev.holdfast.*</include>
+                  </includes>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -10,7 +10,7 @@ launch() {
   if [ "${1-}" = --no-build ]; then
     shift
   else
-    "$home/mvnw" -f "$home/pom.xml" -B -ntp -q -DskipTests -Dspotless.check.skip=true package >&2
+    "$home/mvnw" -f "$home/pom.xml" -B -ntp -q -Pbenchmarks -DskipTests package >&2
   fi
   # This process generates the load: a large young generation keeps collections out of the measurements.
   exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmn1g \

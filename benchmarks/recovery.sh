@@ -50,7 +50,7 @@ holdfast_find_jdk || fail "no JDK 25 or newer found; set JAVA_HOME"
 command -v "$pgbackrest" >/dev/null || fail "$pgbackrest is missing: apt-get install pgbackrest, or set --pgbackrest"
 pgbackrest=$(realpath "$(command -v "$pgbackrest")")
 if [[ $build == yes ]]; then
-  (cd "$home" && ./mvnw -B -ntp -q -Dquick -DskipTests -Dspotless.check.skip=true -pl node-agent -am package >&2)
+  (cd "$home" && ./mvnw -B -ntp -q -DskipTests -pl node-agent -am package >&2)
 fi
 [[ -f $jar ]] || fail "$jar is missing; run without --no-build"
 

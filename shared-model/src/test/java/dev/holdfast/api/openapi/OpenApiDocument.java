@@ -29,7 +29,7 @@ public final class OpenApiDocument {
     private static final String OWNER = "x-service";
 
     /** Builds one module at a time, because all of them write the same file. */
-    private static final String REGENERATE = "./mvnw test -T1 -Dquick -Dtest='*#matchesOpenApiDocument'"
+    private static final String REGENERATE = "./mvnw test -T1 -Dtest='*#matchesOpenApiDocument'"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dholdfast.docs.write";
 
     private final Path file;
