@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,31 @@ class ShutdownOnPostgresIT {
                     .until(() -> !Files.readString(started).equals(before));
 
             assertThat(stopsCleanly(a, 3)).isTrue();
+        }
+    }
+
+    /** An archiving server would send the unused rest of its segment after it has stopped accepting writes. */
+    @Test
+    void switchoverFillsSegmentInAdvanceUnseenByLogicalConsumers() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = withLongStopTimeout(binDir)
+                        .with("holdfast.agent.postgres.archive-command", "true")
+                        .with("holdfast.agent.postgres.parameters.wal_level", "logical")
+                        .start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            a.sql("SELECT pg_create_logical_replication_slot('cdc', 'test_decoding')");
+            Lsn before = Lsn.parse(a.sql("SELECT pg_current_wal_lsn()"));
+
+            assertThat(stopsCleanly(a, 2)).isTrue();
+            a.execute(2, 3, new CommandAction.Resume());
+
+            String changes = "FROM pg_logical_slot_peek_changes('cdc', NULL, NULL)";
+            Lsn lastCommit = Lsn.parse(a.sql("SELECT max(lsn) " + changes));
+            assertThat(lastCommit.bytesAheadOf(before)).isGreaterThan(1 << 20);
+            assertThat(a.sql("SELECT count(*) " + changes + " WHERE data !~ '^(BEGIN|COMMIT)'"))
+                    .isEqualTo("0");
         }
     }
 

@@ -23,6 +23,9 @@ public final class GracefulShutdown {
     /** Standbys that matter for the switchover receive the rest of a segment in less time. */
     private static final Duration WAL_SWITCH_TIMEOUT = Duration.ofMillis(500);
 
+    /** Applies twice: before and after the checkpoint. A segment takes about this long at 100 Mbit/s. */
+    private static final Duration PADDING_TIMEOUT = Duration.ofSeconds(1);
+
     /** A healthy standby makes progress several times per second while WAL is pending. */
     private static final Duration STUCK_AFTER = Duration.ofSeconds(2);
 
@@ -43,19 +46,22 @@ public final class GracefulShutdown {
     public void stepDown(Optional<Duration> lease) throws PostgresException, InterruptedException {
         if (local.isRunning()) {
             switchWalSegment();
-            Duration maxTimeout = local.timeouts().start();
-            // The other half is for the shutdown itself.
-            prepareShutdown(lease.map(remaining -> remaining.dividedBy(2))
-                    .filter(half -> half.compareTo(maxTimeout) < 0)
-                    .orElse(maxTimeout));
+            // Half of the lease is for the shutdown itself.
+            prepareShutdown(
+                    limit(local.timeouts().start(), lease.map(remaining -> remaining.dividedBy(3))),
+                    limit(PADDING_TIMEOUT, lease.map(remaining -> remaining.dividedBy(12))));
         }
         stopAndDemote(lease.isPresent() ? ShutdownMode.FAST_AWAIT_STANDBYS : ShutdownMode.FAST);
+    }
+
+    private static Duration limit(Duration timeout, Optional<Duration> limit) {
+        return limit.filter(shorter -> shorter.compareTo(timeout) < 0).orElse(timeout);
     }
 
     /** Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it. */
     public void fence(boolean fast) throws PostgresException, InterruptedException {
         if (fast && local.isRunning()) {
-            prepareShutdown(local.timeouts().stop());
+            prepareShutdown(local.timeouts().stop(), Duration.ZERO);
         }
         stopAndDemote(fast ? ShutdownMode.FAST : ShutdownMode.IMMEDIATE);
     }
@@ -63,7 +69,7 @@ public final class GracefulShutdown {
     /** Stops the server for a restart. If it is started externally in the meantime, it starts as a standby. */
     public void stopForRestart() throws PostgresException, InterruptedException {
         if (local.isRunning()) {
-            prepareShutdown(local.timeouts().stop());
+            prepareShutdown(local.timeouts().stop(), Duration.ZERO);
         }
         local.awaitArchiver();
         local.markAsStandby();
@@ -88,7 +94,7 @@ public final class GracefulShutdown {
      * Switches a primary to a new WAL segment before it is replaced. A standby that follows a timeline switch requests
      * the last segment from its start, so it resumes sooner if that segment is nearly empty. Commits wait until the
      * standbys have the rest of the old segment; so does this method, but only briefly. Skipped if archiving is on: the
-     * server then switches at shutdown, which is faster if little of the segment is unused.
+     * server then switches at shutdown, for which {@link WalPadding} prepares it.
      */
     private void switchWalSegment() throws InterruptedException {
         try {
@@ -109,11 +115,15 @@ public final class GracefulShutdown {
      * failures are ignored.
      *
      * @param timeout for the checkpoint
+     * @param paddingTimeout zero for no padding
      */
-    private void prepareShutdown(Duration timeout) throws InterruptedException {
+    private void prepareShutdown(Duration timeout, Duration paddingTimeout) throws InterruptedException {
+        WalPadding padding = new WalPadding(local, paddingTimeout);
         try {
             local.pauseArchiver();
+            padding.fillTo(WalPadding.BEFORE_CHECKPOINT);
             local.sqlClient().execute(timeout, "CHECKPOINT");
+            padding.fillTo(WalPadding.BEFORE_SHUTDOWN);
             terminateStuckSenders();
         } catch (PostgresException e) {
             log.info("Cannot prepare the shutdown; continuing: {}", e.getMessage());
