@@ -89,6 +89,7 @@ final class HeartbeatLoop implements Disposable {
         observers.stream()
                 .filter(observer -> observer.id().equals(settings.id()))
                 .forEach(own -> publisher.onStoredIsolation(own.isolated()));
+        publisher.onHeartbeat(observers);
         Map<ObserverId, Vote> currentVoters = observers.stream()
                 .filter(Observer::live)
                 .collect(Collectors.toUnmodifiableMap(

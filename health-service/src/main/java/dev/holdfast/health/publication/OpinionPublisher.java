@@ -72,6 +72,7 @@ public final class OpinionPublisher implements Disposable {
     private final AtomicBoolean resyncRequested = new AtomicBoolean();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Map<NodeId, LocalOpinion> published = new ConcurrentHashMap<>();
+    private final MissedVoters voters = new MissedVoters();
     private final VerdictReconciler reconciler;
     private volatile boolean markedIsolated;
     private volatile boolean closed;
@@ -106,7 +107,7 @@ public final class OpinionPublisher implements Disposable {
         this.metrics = metrics;
         this.markedIsolated = restored.isolated();
         restored.opinions().forEach(opinion -> published.put(opinion.node(), opinion));
-        this.reconciler = new VerdictReconciler(self, store);
+        this.reconciler = new VerdictReconciler(self, store, voters);
     }
 
     /** Queues the node's opinion for publication. Like the other public methods, it is thread-safe and never blocks. */
@@ -137,6 +138,13 @@ public final class OpinionPublisher implements Disposable {
     public void requestResync() {
         resyncRequested.set(true);
         schedule(Duration.ZERO);
+    }
+
+    /** Reports the observers as of a heartbeat. Verdicts are reconciled if one that has missed a vote is live again. */
+    public void onHeartbeat(List<Observer> observers) {
+        if (voters.removeLive(observers)) {
+            requestReconcile();
+        }
     }
 
     /** Reports this observer's isolation flag as read from the store. An incorrect flag is corrected. */
@@ -301,7 +309,7 @@ public final class OpinionPublisher implements Disposable {
     }
 
     private PublishResult recordOpinions(StateChange change, List<LocalOpinion> unpublished, Instant requestedAt) {
-        List<Observer> observers = change.observers();
+        List<Observer> observers = voters.read(change);
         List<LocalOpinion> recorded = new ArrayList<>();
         List<LocalOpinion> tooLate = new ArrayList<>();
         List<NodeHealth> verdicts = new ArrayList<>();

@@ -49,7 +49,10 @@ final class VerdictReconciler {
     private final ObserverId self;
     private final ClusterStateStore store;
 
-    VerdictReconciler(ObserverId self, ClusterStateStore store) {
+    private final MissedVoters voters;
+
+    VerdictReconciler(ObserverId self, ClusterStateStore store, MissedVoters voters) {
+        this.voters = voters;
         this.self = self;
         this.store = store;
     }
@@ -77,7 +80,7 @@ final class VerdictReconciler {
 
     Plan plan() {
         return store.read(view -> {
-            List<Observer> observers = view.observers();
+            List<Observer> observers = voters.read(view);
             List<Node> nodes = view.nodes();
             List<NodeOpinion> opinions = view.opinions();
             List<ObserverId> lost = observers.stream()
@@ -110,7 +113,7 @@ final class VerdictReconciler {
             return new Plan(
                     view.revision(),
                     RestoredState.opinionsOf(self, nodes, opinions),
-                    outdatedVerdicts(view.now(), view.observers(), nodes, opinions, health),
+                    outdatedVerdicts(view.now(), voters.read(view), nodes, opinions, health),
                     List.of(),
                     List.of());
         });
@@ -163,8 +166,8 @@ final class VerdictReconciler {
         return verdicts;
     }
 
-    private static List<NodeHealth> decide(StateChange change, List<NodeId> nodes) {
-        List<Observer> observers = change.observers();
+    private List<NodeHealth> decide(StateChange change, List<NodeId> nodes) {
+        List<Observer> observers = voters.read(change);
         return nodes.stream()
                 .flatMap(id -> change.node(id).stream())
                 .flatMap(node -> VerdictRecorder.decideAndRecord(change, observers, node).stream())

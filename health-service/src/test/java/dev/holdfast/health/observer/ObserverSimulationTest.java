@@ -19,6 +19,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -87,6 +88,29 @@ class ObserverSimulationTest {
         JournalEvent verdict = world.verdicts().getLast();
         assertThat(verdict.entry().type()).isEqualTo(EventType.NODE_BECAME_HEALTHY);
         assertThat(Duration.between(recoveredAt, verdict.at())).isLessThan(Duration.ofMillis(3_500));
+    }
+
+    /** The observer is live in the response to each of its heartbeats, so it sees no change of the voters. */
+    @Test
+    void countsOpinionPublishedDuringLateHeartbeatAtTheNextHeartbeat() {
+        SimulatedWorld world = new SimulatedWorld(1);
+        world.declare("shop", HealthCheck.DEFAULT, 1);
+        Replica observer = world.observer("health-1", 1);
+        world.advance(Duration.ofSeconds(3));
+        observer.heartbeatsLate = true;
+        world.advance(InMemoryClusterStateStore.OBSERVER_TTL.plusSeconds(1));
+        world.declareNode("shop", "shop-2");
+        world.applyTopology();
+        world.advance(Duration.ofSeconds(3));
+        assertThat(world.store.<List<NodeOpinion>>read(view -> view.opinionsOn(new NodeId("shop-2"))))
+                .hasSize(1);
+        assertThat(world.allHealth()).hasSize(1);
+
+        observer.heartbeatsLate = false;
+        world.advance(Duration.ofSeconds(1));
+
+        assertThat(world.allHealth()).hasSize(2);
+        world.assertAllHealthy();
     }
 
     @Test

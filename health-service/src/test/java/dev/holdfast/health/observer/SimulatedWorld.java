@@ -78,6 +78,7 @@ final class SimulatedWorld {
 
         final ObserverSettings settings;
         final Set<Partition> partitions = new HashSet<>();
+        boolean heartbeatsLate;
         ObserverRuntime runtime;
 
         Replica(ObserverSettings settings) {
@@ -118,7 +119,7 @@ final class SimulatedWorld {
 
         private ObserverRegistry registry() {
             return (id, location, declared) -> {
-                if (partitions.contains(Partition.STORE)) {
+                if (heartbeatsLate || partitions.contains(Partition.STORE)) {
                     throw PartitionableStore.unavailable();
                 }
                 return store.heartbeat(id, location, declared);
