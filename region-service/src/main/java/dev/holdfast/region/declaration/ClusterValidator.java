@@ -15,6 +15,15 @@ public final class ClusterValidator {
 
     private ClusterValidator() {}
 
+    /**
+     * Checks the rules and settings of each route. This compiles their patterns and needs no stored state, so call it
+     * outside the transaction.
+     */
+    public static void checkRouteSettings(ClusterDeclaration declared, Violations violations) {
+        RouteValidator.checkSettings(declared, violations);
+    }
+
+    /** Checks everything except {@link #checkRouteSettings}. */
     public static void check(
             ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         violations.checkId(declared.id(), id);

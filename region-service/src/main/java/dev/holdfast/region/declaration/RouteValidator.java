@@ -21,6 +21,16 @@ final class RouteValidator {
 
     private RouteValidator() {}
 
+    /** Checks the rules and settings of each route, which depend on no other resource. */
+    static void checkSettings(ClusterDeclaration declared, Violations violations) {
+        for (int i = 0; i < declared.routes().size(); i++) {
+            Route route = declared.routes().get(i);
+            if (route != null) {
+                checkSettings("routes[" + i + "]", route, declared.retries(), violations);
+            }
+        }
+    }
+
     static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         Map<String, String> fieldByKey = new HashMap<>();
         for (int i = 0; i < declared.routes().size(); i++) {
@@ -29,7 +39,6 @@ final class RouteValidator {
                 continue;
             }
             String field = "routes[" + i + "]";
-            checkSettings(field, route, declared.retries(), violations);
             String normalized = RoutePathNormalizer.normalize(route.pathPrefix());
             if (!normalized.equals(route.pathPrefix())) {
                 violations.add(field + ".pathPrefix", "must be in normalized form; use " + normalized);

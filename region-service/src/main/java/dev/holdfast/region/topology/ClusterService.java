@@ -4,6 +4,7 @@ import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
 import dev.holdfast.api.NodeView;
 import dev.holdfast.api.backup.BackupLocation;
+import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.replication.PrimaryView;
@@ -54,7 +55,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Reads and modifies clusters within a store transaction. */
+/** Validates declarations, and reads and modifies clusters within a store transaction. */
 @Component
 final class ClusterService {
 
@@ -91,17 +92,25 @@ final class ClusterService {
      */
     record Overrides(Optional<String> forceReason, Confirmation confirmation) {}
 
+    /** A declaration with its errors that do not depend on the stored state. */
+    record Validated(ClusterDeclaration declaration, List<FieldError> errors) {}
+
+    /** Runs the checks that need no stored state. They take long for many routes, so call it outside the transaction. */
+    Validated validate(ClusterDeclaration declaration) {
+        Violations violations = documents.validate(declaration);
+        ClusterValidator.checkRouteSettings(declaration, violations);
+        return new Validated(declaration, violations.all());
+    }
+
     /** Creates or replaces a cluster. A masked secret in the declaration refers to the stored one. */
     ResponseEntity<?> declare(
-            StateChange change,
-            Preconditions preconditions,
-            ClusterId id,
-            ClusterDeclaration submitted,
-            Overrides overrides) {
+            StateChange change, Preconditions preconditions, ClusterId id, Validated submitted, Overrides overrides) {
         Optional<Cluster> existing = change.cluster(id);
         preconditions.require("cluster " + id, existing.map(Cluster::version));
-        Violations violations = documents.validate(submitted);
-        ClusterDeclaration declared = resolveSecrets(submitted, existing.map(Cluster::settings), violations);
+        Violations violations = new Violations();
+        submitted.errors().forEach(error -> violations.add(error.field(), error.message()));
+        ClusterDeclaration declared =
+                resolveSecrets(submitted.declaration(), existing.map(Cluster::settings), violations);
         Optional<ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
         Set<NodeId> dynamicNodes =
                 dynamicNodeIds(change, id, before.map(ClusterSnapshot::nodes).orElse(List.of()));
@@ -181,17 +190,36 @@ final class ClusterService {
                 postgresql, HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));
     }
 
+    /** The validated result of applying a patch to {@code base}. */
+    record Patched(ClusterDeclaration base, Validated result) {}
+
+    /** Returns the stored declaration, or empty if the cluster does not exist. */
+    static Optional<ClusterDeclaration> findDeclaration(StateView view, ClusterId id) {
+        return view.cluster(id).map(cluster -> declarationOf(view, cluster));
+    }
+
+    private static ClusterDeclaration declarationOf(StateView view, Cluster cluster) {
+        List<Node> nodes = view.nodesOf(cluster.id());
+        return toDeclaration(cluster, declaredNodes(nodes, dynamicNodeIds(view, cluster.id(), nodes)));
+    }
+
+    /** @throws ProblemException if the result is not a declaration */
+    Patched applyPatch(ClusterDeclaration base, JsonNode patch) {
+        return new Patched(base, validate(documents.applyPatch(base, patch, ClusterDeclaration.class)));
+    }
+
+    /** @param prepared computed outside the transaction; used unless the declaration has changed since */
     ResponseEntity<?> patch(
-            StateChange change, Preconditions preconditions, ClusterId id, JsonNode patch, Overrides overrides) {
-        List<Node> nodes = change.nodesOf(id);
-        ClusterDeclaration declaration =
-                toDeclaration(require(change, id), declaredNodes(nodes, dynamicNodeIds(change, id, nodes)));
-        return declare(
-                change,
-                preconditions,
-                id,
-                documents.applyPatch(declaration, patch, ClusterDeclaration.class),
-                overrides);
+            StateChange change,
+            Preconditions preconditions,
+            ClusterId id,
+            JsonNode patch,
+            Optional<Patched> prepared,
+            Overrides overrides) {
+        ClusterDeclaration current = declarationOf(change, require(change, id));
+        Patched patched =
+                prepared.filter(earlier -> earlier.base().equals(current)).orElseGet(() -> applyPatch(current, patch));
+        return declare(change, preconditions, id, patched.result(), overrides);
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id, Confirmation confirmation) {

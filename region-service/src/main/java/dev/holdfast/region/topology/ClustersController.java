@@ -113,10 +113,11 @@ class ClustersController {
             WriteRequest request) {
         var overrides =
                 new ClusterService.Overrides(NodesController.authorizeForce(force, reason), new Confirmation(confirm));
+        ClusterService.Validated validated = service.validate(declaration);
         return writes.execute(
                 request,
                 Optional.of(declaration),
-                change -> service.declare(change, request.preconditions(), id, declaration, overrides));
+                change -> service.declare(change, request.preconditions(), id, validated, overrides));
     }
 
     @PatchMapping(
@@ -141,10 +142,12 @@ class ClustersController {
             WriteRequest request) {
         var overrides =
                 new ClusterService.Overrides(NodesController.authorizeForce(force, reason), new Confirmation(confirm));
+        Optional<ClusterService.Patched> prepared = store.read(view -> ClusterService.findDeclaration(view, id))
+                .map(base -> service.applyPatch(base, patch));
         return writes.execute(
                 request,
                 Optional.of(patch),
-                change -> service.patch(change, request.preconditions(), id, patch, overrides));
+                change -> service.patch(change, request.preconditions(), id, patch, prepared, overrides));
     }
 
     @DeleteMapping("/{id}")

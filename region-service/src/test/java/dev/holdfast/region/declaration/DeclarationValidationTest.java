@@ -316,6 +316,7 @@ class DeclarationValidationTest {
         Violations violations = new Violations();
         ExistingResources existingResources = ExistingResources.of(
                 List.of(EU), List.of(new Cluster(CART, declaration("{}").toSettings(), new Revision(2))), List.of());
+        ClusterValidator.checkRouteSettings(declaration(declaration), violations);
         ClusterValidator.check(SHOP, declaration(declaration), existingResources, violations);
         return violations.all();
     }

@@ -112,6 +112,7 @@ class RouteValidatorTest {
         Cluster other =
                 new Cluster(new ClusterId("other"), declaration(EXISTING).toSettings(), new Revision(1));
         Violations violations = new Violations();
+        ClusterValidator.checkRouteSettings(declaration(routes), violations);
         ClusterValidator.check(
                 new ClusterId("shop"),
                 declaration(routes),

@@ -30,6 +30,7 @@ class TrafficValidatorTest {
         Violations violations = new Violations();
         ExistingResources existingResources = ExistingResources.of(
                 List.of(), List.of(cluster("next", "{}"), cluster("orders", "{'postgresql': {}}")), List.of());
+        ClusterValidator.checkRouteSettings(declaration(json), violations);
         ClusterValidator.check(new ClusterId("shop"), declaration(json), existingResources, violations);
         return violations.all();
     }

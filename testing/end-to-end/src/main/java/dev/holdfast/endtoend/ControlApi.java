@@ -174,16 +174,13 @@ public final class ControlApi {
         return found;
     }
 
-    /**
-     * Sends the request, and retries a POST or PUT with the same idempotency key after a 503 response. On a busy
-     * machine, the first transaction of a cold service can exceed the store's idle timeout.
-     */
+    /** Sends the request, and retries a POST with the same idempotency key after a 503 response. */
     private HttpResponse<String> send(String method, String path, Optional<String> json)
             throws IOException, InterruptedException {
         String key = UUID.randomUUID().toString();
         HttpResponse<String> response = send(method, path, json, key);
-        boolean retryable = method.equals("POST") || method.equals("PUT");
-        for (int retry = 0; retry < MAX_RETRIES && retryable && response.statusCode() == 503; retry++) {
+
+        for (int retry = 0; retry < MAX_RETRIES && method.equals("POST") && response.statusCode() == 503; retry++) {
             TimeUnit.SECONDS.sleep(1);
             response = send(method, path, json, key);
         }

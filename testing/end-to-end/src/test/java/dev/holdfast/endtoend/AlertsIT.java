@@ -101,19 +101,15 @@ class AlertsIT {
                     .map(port -> Map.of(
                             "id", cluster + "-" + port, "region", "west", "zone", "a", "address", host + ":" + port))
                     .toList();
-            String declaration = JSON.writeValueAsString(Map.of("check", CHECK, "nodes", nodes));
-            // Cold services on a small machine can exceed the store's transaction limit while so many nodes join.
-            await(cluster + " is healthy")
-                    .atMost(TIMEOUT)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .ignoreExceptionsInstanceOf(IOException.class)
-                    .untilAsserted(() -> {
-                        control.put("/api/v1/clusters/" + cluster, declaration);
-                        assertThat(control.get("/api/v1/nodes?health=HEALTHY&cluster=" + cluster)
-                                        .path("items"))
-                                .hasSize(SERVERS);
-                    });
+            control.put("/api/v1/clusters/" + cluster, JSON.writeValueAsString(Map.of("check", CHECK, "nodes", nodes)));
         }
+        await("all nodes are healthy")
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> control.get("/api/v1/nodes?region=west&health=HEALTHY&limit=1000")
+                                .path("items")
+                                .size()
+                        == CLUSTERS * SERVERS);
     }
 
     @AfterAll

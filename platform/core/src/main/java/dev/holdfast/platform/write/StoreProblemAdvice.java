@@ -6,6 +6,7 @@ import dev.holdfast.platform.store.DecryptionException;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.TransactionAbortedException;
 import dev.holdfast.platform.web.ProblemWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,16 @@ class StoreProblemAdvice {
                 : "The change may or may not have been committed; retry with the same Idempotency-Key.";
         String detail = "The state store is unavailable. " + advice;
         return problems.toResponse(new ProblemException(ProblemCode.STORE_UNAVAILABLE, detail), headers);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Object> handleAbortedTransaction(TransactionAbortedException e) {
+        log.warn("A transaction was aborted: {}", e.getMessage());
+        HttpHeaders headers = new HttpHeaders();
+        headers.set(HttpHeaders.RETRY_AFTER, "1");
+        String detail = "The request had no effect: " + e.getMessage()
+                + ". Check whether the control services are short of CPU time, and retry.";
+        return problems.toResponse(new ProblemException(ProblemCode.SERVICE_UNAVAILABLE, detail), headers);
     }
 
     @ExceptionHandler

@@ -15,6 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class WriteAutoConfiguration {
     @Bean
     WriteExecutor writeExecutor(ClusterStateStore store, Environment environment, JsonMapper mapper) {
-        return new WriteExecutor(store, environment.getRequiredProperty("spring.application.name"), mapper);
+        return new WriteExecutor(
+                store, environment.getRequiredProperty("spring.application.name"), mapper, System::nanoTime);
     }
 }

@@ -6,16 +6,23 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.TransactionAbortedException;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import java.net.URI;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -25,18 +32,35 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Executes write requests. A dry run is rolled back. A request with an {@code Idempotency-Key} takes effect only once:
  * its response is stored in the same transaction as the effect, so a crash cannot separate them.
+ *
+ * <p>A service that is cold or short of CPU time responds late instead of failing. The first request of each kind is
+ * rehearsed without the revision lock, and a transaction that was aborted for being slow is repeated.
  */
 public final class WriteExecutor {
 
     /** Set to {@code true} on a replayed response. */
     public static final String REPLAYED_HEADER = "Idempotent-Replayed";
 
+    /** Each attempt leaves more code loaded and compiled, and lets the changes that waited for it go first. */
+    static final int MAX_ATTEMPTS = 4;
+
+    /** No attempt starts later, so that the last one ends before the API proxy's timeout. */
+    static final Duration RETRY_PERIOD = Duration.ofSeconds(15);
+
+    private static final Logger log = LoggerFactory.getLogger(WriteExecutor.class);
+
     private final ClusterStateStore store;
     private final String service;
     private final JsonMapper mapper;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    WriteExecutor(ClusterStateStore store, String service, JsonMapper mapper) {
+    private final LongSupplier nanoClock;
+
+    /** The classes of the effects that have been rehearsed. Each lambda expression has its own class. */
+    private final Set<Class<?>> rehearsed = ConcurrentHashMap.newKeySet();
+
+    WriteExecutor(ClusterStateStore store, String service, JsonMapper mapper, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.store = store;
         this.service = service;
         this.mapper = mapper;
@@ -56,11 +80,19 @@ public final class WriteExecutor {
      *
      * @param body the parsed request body; empty if there is none
      * @throws ProblemException if the key was used for a different request
+     * @throws TransactionAbortedException if every attempt was too slow; the request has had no effect
      */
     public ResponseEntity<?> execute(
             WriteRequest request, Optional<?> body, Function<? super StateChange, ? extends ResponseEntity<?>> effect) {
-        ResponseEntity<?> response =
-                executeWithoutReplay(request, change -> executeOnce(change, request, body, () -> effect.apply(change)));
+        Optional<String> digest = request.idempotencyKey()
+                .map(_ -> TokenDirectory.sha256(request.target() + "\n"
+                        + body.map(mapper::writeValueAsString).orElse("")));
+        ResponseEntity<?> response = run(
+                request,
+                effect.getClass(),
+                change -> digest.isEmpty()
+                        ? effect.apply(change)
+                        : executeOnce(change, request, digest.get(), () -> effect.apply(change)));
         if (!request.dryRun()) {
             return response;
         }
@@ -75,6 +107,28 @@ public final class WriteExecutor {
      * after the commit.
      */
     public <T> T executeWithoutReplay(WriteRequest request, Function<StateChange, T> effect) {
+        return run(request, effect.getClass(), effect);
+    }
+
+    private <T> T run(WriteRequest request, Class<?> kind, Function<StateChange, T> effect) {
+        long startedAt = nanoClock.getAsLong();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                if (!rehearsed.contains(kind)) {
+                    Rehearsal.run(store, effect);
+                    rehearsed.add(kind);
+                }
+                return runTransaction(request, effect);
+            } catch (TransactionAbortedException e) {
+                if (attempt == MAX_ATTEMPTS || nanoClock.getAsLong() - startedAt > RETRY_PERIOD.toNanos()) {
+                    throw e;
+                }
+                log.warn("Repeating the transaction of a write request: {}", e.getMessage());
+            }
+        }
+    }
+
+    private <T> T runTransaction(WriteRequest request, Function<StateChange, T> effect) {
         if (request.dryRun()) {
             return store.dryRun(effect);
         }
@@ -84,13 +138,8 @@ public final class WriteExecutor {
     }
 
     private ResponseEntity<?> executeOnce(
-            StateChange change, WriteRequest request, Optional<?> body, Supplier<ResponseEntity<?>> effect) {
-        if (request.idempotencyKey().isEmpty()) {
-            return effect.get();
-        }
-        String key = Caller.current().name() + "/" + request.idempotencyKey().get();
-        String digest = TokenDirectory.sha256(
-                request.target() + "\n" + body.map(mapper::writeValueAsString).orElse(""));
+            StateChange change, WriteRequest request, String digest, Supplier<ResponseEntity<?>> effect) {
+        String key = Caller.current().name() + "/" + request.idempotencyKey().orElseThrow();
         Optional<IdempotencyRecord> stored = change.idempotencyRecord(service, key);
         if (stored.isPresent()) {
             return replay(stored.get(), digest);

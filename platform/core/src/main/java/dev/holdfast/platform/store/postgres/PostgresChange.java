@@ -24,11 +24,10 @@ import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.StoredResource;
+import dev.holdfast.platform.store.TransactionAbortedException;
 import dev.holdfast.platform.store.operation.Operation;
 import java.sql.ResultSet;
-import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -474,9 +473,8 @@ final class PostgresChange extends PostgresView implements StateChange {
     /** Aborts a change that runs too long, because all other changes wait for it and would time out. */
     private void checkDeadline() {
         if (nanoClock.getAsLong() - lockedAt > maxDuration.toNanos()) {
-            throw new StoreUnavailableException(
-                    "the change took longer than " + maxDuration.toSeconds() + " s and was aborted",
-                    new SQLTimeoutException("other changes are waiting for the revision lock"));
+            throw new TransactionAbortedException(
+                    "the change took longer than " + maxDuration.toSeconds() + " s and was aborted");
         }
     }
 

@@ -21,6 +21,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Random;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
@@ -162,6 +163,11 @@ public class PostgresStoreAutoConfiguration {
                 properties.observerTtl(),
                 System::nanoTime,
                 meters.orElseGet(SimpleMeterRegistry::new));
+    }
+
+    @Bean
+    StoreWarmUp storeWarmUp(StoreTransactions transactions, StoreRepositories tables, StoreEncryption encryption) {
+        return new StoreWarmUp(transactions, tables, encryption, new Random());
     }
 
     @Bean

@@ -2,6 +2,8 @@ package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.platform.store.StoreException;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.TransactionAbortedException;
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
@@ -22,8 +24,12 @@ final class StoreExceptionTranslator {
 
     private static final Set<String> NOT_MIGRATED = Set.of("42P01", "3F000");
 
-    /** Read-only server, idle in transaction, transaction too long, canceled (by statement timeout), lock not available. */
-    private static final Set<String> UNAVAILABLE = Set.of(READ_ONLY_TRANSACTION, "25P03", "25P04", "57014", "55P03");
+    private static final String IDLE_IN_TRANSACTION = "25P03";
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
+    private static final String CONNECTION_FAILURE = "08006";
+
+    /** Read-only server, transaction too long, canceled (by statement timeout). */
+    private static final Set<String> UNAVAILABLE = Set.of(READ_ONLY_TRANSACTION, "25P04", "57014");
 
     /** Connection, insufficient resources, operator intervention (shutdown, starting up), system error. */
     private static final Set<String> UNAVAILABLE_CLASSES = Set.of("08", "53", "57", "58");
@@ -42,6 +48,14 @@ final class StoreExceptionTranslator {
     /** Returns whether the database or the store raised the failure, as opposed to the caller's own code. */
     static boolean isStoreFailure(Throwable failure) {
         return failure instanceof StoreException || findSqlException(failure) != null;
+    }
+
+    /** Returns whether the server has closed the connection, as opposed to not responding. */
+    static boolean isConnectionClosed(Throwable failure) {
+        SQLException cause = findSqlException(failure);
+        return cause != null
+                && CONNECTION_FAILURE.equals(cause.getSQLState())
+                && !(cause.getCause() instanceof SocketTimeoutException);
     }
 
     /** Returns whether the connected server is not, or is no longer, the primary. */
@@ -69,6 +83,12 @@ final class StoreExceptionTranslator {
                     "the cluster-state store has no tables yet; start a service with spring.flyway.enabled=true"
                             + " to create them",
                     failure);
+        }
+        if (state.equals(IDLE_IN_TRANSACTION)) {
+            return new TransactionAbortedException("this service paused for too long during a transaction", failure);
+        }
+        if (state.equals(LOCK_NOT_AVAILABLE)) {
+            return new TransactionAbortedException("earlier changes did not finish in time", failure);
         }
         if (isUnavailable(cause, state)) {
             return new StoreUnavailableException(

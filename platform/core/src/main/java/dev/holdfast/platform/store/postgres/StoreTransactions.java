@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.platform.store.StoreUnavailableException;
-import java.sql.SQLTransientException;
+import dev.holdfast.platform.store.TransactionAbortedException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +33,9 @@ final class StoreTransactions {
 
     /** A reader blocks no other transaction; it only delays vacuum. */
     private static final Duration READ_IDLE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Allows for class loading on a host that is short of CPU time. */
+    private static final Duration WARM_UP_IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     /**
      * Conflicts are rare (a lease or heartbeat that collides with a change). More than two in a row indicate a fault.
@@ -99,19 +102,41 @@ final class StoreTransactions {
         return withRetries(() -> {
             acquireChangePermit();
             try {
-                return runOnce(WRITE, READ_COMMITTED, work, rollBack);
+                return runOnce(WRITE, READ_COMMITTED, () -> abortIfDisconnected(work), rollBack);
             } finally {
                 changePermits.release();
             }
         });
     }
 
+    /** The server's report of an idle timeout is lost if the client's next statement takes several writes to send. */
+    private static <T> T abortIfDisconnected(Supplier<? extends T> work) {
+        try {
+            return work.get();
+        } catch (RuntimeException e) {
+            if (StoreExceptionTranslator.isConnectionClosed(e)) {
+                throw new TransactionAbortedException("the store closed the connection before the commit", e);
+            }
+            throw e;
+        }
+    }
+
+    /** Runs {@code work} and rolls back. It may pause for long, so it must lock nothing that others need. */
+    void runAndRollBack(Runnable work) {
+        withRetries(() -> runOnce(
+                WRITE,
+                timeoutStatements(WARM_UP_IDLE_TIMEOUT),
+                () -> {
+                    work.run();
+                    return true;
+                },
+                true));
+    }
+
     private void acquireChangePermit() {
         try {
             if (!changePermits.tryAcquire(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new StoreUnavailableException(
-                        "the cluster-state store is unreachable or did not respond in time",
-                        new SQLTransientException("earlier changes did not finish within " + LOCK_TIMEOUT));
+                throw new TransactionAbortedException("earlier changes did not finish in time");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

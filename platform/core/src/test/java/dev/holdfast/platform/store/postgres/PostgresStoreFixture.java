@@ -113,6 +113,10 @@ public final class PostgresStoreFixture implements AutoCloseable {
         }
     }
 
+    StoreWarmUp warmUp() {
+        return context.getBean(StoreWarmUp.class);
+    }
+
     Status readiness() {
         return context.getBean(ReadinessStateHealthIndicator.class).health().getStatus();
     }

@@ -6,6 +6,7 @@ import static dev.holdfast.model.StoreFixtures.node;
 import static dev.holdfast.model.StoreFixtures.opinion;
 import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.model.health.Observer;
@@ -14,8 +15,11 @@ import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.TransactionAbortedException;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -180,7 +184,7 @@ class PostgresStoreSpecificsIT {
                         nanos.addAndGet(Duration.ofMillis(3_001).toNanos());
                         return change.put(region("north", "a"));
                     }))
-                    .isInstanceOf(StoreUnavailableException.class)
+                    .isInstanceOf(TransactionAbortedException.class)
                     .hasMessageContaining("took longer");
             assertThatThrownBy(() -> store.change(change -> {
                         change.record(entry(EventType.REGION_DECLARED));
@@ -189,6 +193,41 @@ class PostgresStoreSpecificsIT {
                     }))
                     .isInstanceOf(StoreUnavailableException.class);
             assertThat(store.<Revision>read(view -> view.revision())).isEqualTo(Revision.NONE);
+        }
+    }
+
+    @Test
+    void warmUpNeedsNoLockAndLeavesNothingBehind() throws Exception {
+        PostgresForTests.Database database = PostgresForTests.freshDatabase();
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database);
+                var locker = database.connect();
+                var statement = locker.createStatement()) {
+            locker.setAutoCommit(false);
+            statement.execute("SELECT FROM revision_counter FOR UPDATE");
+
+            opened.warmUp().warmUp();
+
+            assertThat(opened.store().<ClusterState>read(ClusterStateReplica::readAll))
+                    .isEqualTo(ClusterState.EMPTY);
+        }
+    }
+
+    /** A large statement fails while it is being sent, so the client never reads the server's error. */
+    @Test
+    void reportsChangeThatPausedTooLongAsAborted() throws Exception {
+        PostgresForTests.Database database = PostgresForTests.freshDatabase();
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database);
+                var locker = database.connect();
+                var statement = locker.createStatement()) {
+            for (int size : List.of(1, 5_000_000)) {
+                assertThatThrownBy(() -> opened.store().change(change -> {
+                            // Returns when the server has ended the idle transaction.
+                            assertThatNoException()
+                                    .isThrownBy(() -> statement.execute("SELECT FROM revision_counter FOR UPDATE"));
+                            return change.record(entry(EventType.OBSERVER_LOST).with(Map.of("text", "x".repeat(size))));
+                        }))
+                        .isInstanceOf(TransactionAbortedException.class);
+            }
         }
     }
 
