@@ -26,7 +26,8 @@ x-container: &container
 x-healthcheck: &healthcheck
   interval: 3s
   timeout: 3s
-  start_period: 5m
+  # Ends with the first successful check. A process that cannot start exits, so this limits only slow starts.
+  start_period: 30m
 
 x-holdfast: &holdfast
   <<: *container

@@ -89,11 +89,12 @@ spec:
 {{/* Probes of the port named http. Takes a list: the chart's context and the readiness path. */}}
 {{- define "holdfast.probes" -}}
 {{- $scheme := include "holdfast.scheme" (first .) | upper -}}
+{{- /* 30 minutes. A process that cannot start exits, and restarting a slow one only makes it start over. */}}
 startupProbe:
   httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
   periodSeconds: 2
   timeoutSeconds: 5
-  failureThreshold: 150
+  failureThreshold: 900
 livenessProbe:
   httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
   periodSeconds: 10

@@ -5,6 +5,7 @@ import dev.holdfast.quickstart.port.PortCheck;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.OrphanedProcesses;
 import dev.holdfast.quickstart.process.ProcessFailedException;
+import dev.holdfast.quickstart.process.ProgressClock;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,7 +134,7 @@ public final class Quickstart {
                 layout,
                 Quickstart::newSecret,
                 () -> UUID.randomUUID().toString(),
-                System::nanoTime,
+                ProgressClock.ofDescendants(),
                 progress);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stack, progress), "stop"));
         stack.start(!noCaches);

@@ -16,6 +16,7 @@ import dev.holdfast.quickstart.postgres.EmbeddedStore;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
+import dev.holdfast.quickstart.process.ProgressClock;
 import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.region.SampleRegions;
 import dev.holdfast.quickstart.sample.RestartHookServer;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** Starts and stops all processes of a quickstart in dependency order, and declares its resources. */
 final class QuickstartStack {
 
-    /** Generous, because a small machine may be running a build at the same time. */
+    /** Like all timeouts of the startup, it excludes the time that the processes wait for a CPU. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
 
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
@@ -68,7 +69,13 @@ final class QuickstartStack {
     private @Nullable CompactRuntime compactRuntime;
     private volatile boolean stopping;
 
-    /** {@code newSecret} generates tokens and passwords, and {@code newKey} idempotency keys. */
+    /**
+     * Creates a stack that is not started yet.
+     *
+     * @param newSecret generates tokens and passwords
+     * @param newKey generates idempotency keys
+     * @param nanoClock measures the timeouts; see {@link ProgressClock}
+     */
     QuickstartStack(
             Path home,
             DataDirectory data,
@@ -138,7 +145,7 @@ final class QuickstartStack {
         ControlApiClient api = controlApi();
         if (layout.haStore()) {
             progress.print("waiting for the store to have a primary with standbys");
-            api.await("/api/v1/store", store -> store.path("problems").isEmpty(), TRAFFIC_TIMEOUT, nanoClock);
+            api.await("/api/v1/store", store -> store.path("problems").isEmpty(), TRAFFIC_TIMEOUT);
         }
         DatabaseCluster database = databaseCluster();
         if (layout.isMultiRegion()) {
@@ -172,7 +179,7 @@ final class QuickstartStack {
     }
 
     private ControlApiClient controlApi() throws IOException {
-        return new ControlApiClient(client, URI.create(controlUrl()), secrets.get(Secrets.ADMIN), newKey);
+        return new ControlApiClient(client, URI.create(controlUrl()), secrets.get(Secrets.ADMIN), newKey, nanoClock);
     }
 
     private DatabaseCluster databaseCluster() throws IOException {

@@ -221,7 +221,8 @@ final class Fleet implements AutoCloseable {
                 client,
                 url(service),
                 secrets.get(TOKEN),
-                () -> UUID.randomUUID().toString());
+                () -> UUID.randomUUID().toString(),
+                System::nanoTime);
     }
 
     private URI url(String service) {

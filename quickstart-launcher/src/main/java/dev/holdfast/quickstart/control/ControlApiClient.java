@@ -7,8 +7,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,12 +32,12 @@ public final class ControlApiClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Applies to 503 responses. On a busy machine, the store can be slow for seconds. */
-    private static final int MAX_ATTEMPTS = 20;
+    /** How long a request is repeated while the services are unavailable or too slow. */
+    static final Duration RETRY_PERIOD = Duration.ofSeconds(30);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-    private static final int SERVICE_UNAVAILABLE = 503;
+    private static final Set<Integer> RETRYABLE_STATUSES = Set.of(503, 504);
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -44,8 +46,12 @@ public final class ControlApiClient {
     private final String token;
     private final Supplier<String> newKey;
 
-    /** {@code newKey} generates each {@code Idempotency-Key}. */
-    public ControlApiClient(HttpClient client, URI control, String token, Supplier<String> newKey) {
+    private final LongSupplier nanoClock;
+
+    /** {@code newKey} generates each {@code Idempotency-Key}, and {@code nanoClock} measures the timeouts. */
+    public ControlApiClient(
+            HttpClient client, URI control, String token, Supplier<String> newKey, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.client = client;
         this.control = control;
         this.token = token;
@@ -66,7 +72,7 @@ public final class ControlApiClient {
      *
      * @throws IOException on timeout, with the last response
      */
-    public void await(String path, Predicate<JsonNode> condition, Duration timeout, LongSupplier nanoClock)
+    public void await(String path, Predicate<JsonNode> condition, Duration timeout)
             throws IOException, InterruptedException {
         long deadline = nanoClock.getAsLong() + timeout.toNanos();
         for (Optional<JsonNode> last = get(path); last.filter(condition).isEmpty(); last = get(path)) {
@@ -117,14 +123,22 @@ public final class ControlApiClient {
         requireSuccess("POST " + path, send(writeRequest("POST", path, document).build()));
     }
 
-    /** Retries the request with the same idempotency key while the response is 503. */
+    /** Retries the request with the same idempotency key after a 503 or 504 response, or a timeout. */
     private HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
-        HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
-        for (int attempts = 1; attempts < MAX_ATTEMPTS && response.statusCode() == SERVICE_UNAVAILABLE; attempts++) {
+        long deadline = nanoClock.getAsLong() + RETRY_PERIOD.toNanos();
+        while (true) {
+            try {
+                HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+                if (!RETRYABLE_STATUSES.contains(response.statusCode()) || nanoClock.getAsLong() - deadline > 0) {
+                    return response;
+                }
+            } catch (HttpTimeoutException e) {
+                if (nanoClock.getAsLong() - deadline > 0) {
+                    throw e;
+                }
+            }
             new CountDownLatch(1).await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
-            response = client.send(request, BodyHandlers.ofString());
         }
-        return response;
     }
 
     private HttpRequest.Builder writeRequest(String method, String path, JsonNode body) {

@@ -34,6 +34,9 @@ public final class ProcessSupervisor implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
+    /** Probes of a slow start become less frequent, by a millisecond each, because they compete with it for CPU time. */
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
+
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
 
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
@@ -84,9 +87,11 @@ public final class ProcessSupervisor implements AutoCloseable {
     public void awaitReady(String name, Duration timeout) throws ProcessFailedException, InterruptedException {
         SupervisedProcess entry = requireEntry(name);
         long deadline = nanoClock.getAsLong() + timeout.toNanos();
-        while (!entry.definition.readiness().isReady()) {
+        for (long probes = 0; !entry.definition.readiness().isReady(); probes++) {
             Process process = processOf(entry);
-            if (process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (process.waitFor(
+                    Math.clamp(probes, POLL_INTERVAL.toMillis(), MAX_POLL_INTERVAL.toMillis()),
+                    TimeUnit.MILLISECONDS)) {
                 throw new ProcessFailedException(name + " did not start: it exited with "
                         + describeExit(process.exitValue()) + ".\n" + LogTail.of(entry.definition.log()));
             }
@@ -111,9 +116,12 @@ public final class ProcessSupervisor implements AutoCloseable {
         SupervisedProcess entry = requireEntry(definition.name());
         try {
             Process process = processOf(entry);
-            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new ProcessFailedException(definition.name() + " did not finish within " + timeout.toSeconds()
-                        + " s; see " + definition.log());
+            long deadline = nanoClock.getAsLong() + timeout.toNanos();
+            while (!process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (nanoClock.getAsLong() - deadline > 0) {
+                    throw new ProcessFailedException(definition.name() + " did not finish within " + timeout.toSeconds()
+                            + " s; see " + definition.log());
+                }
             }
             if (process.exitValue() != 0) {
                 throw new ProcessFailedException(definition.name() + " exited with " + describeExit(process.exitValue())

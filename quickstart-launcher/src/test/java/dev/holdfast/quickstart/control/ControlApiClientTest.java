@@ -22,14 +22,14 @@ class ControlApiClientTest {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
-            exchange.sendResponseHeaders(keys.size() < 3 ? 503 : 200, -1);
+            exchange.sendResponseHeaders(keys.size() < 3 ? 502 + keys.size() : 200, -1);
             exchange.close();
         });
         server.start();
         try (HttpClient client = HttpClient.newHttpClient()) {
             URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
             ControlApiClient api = new ControlApiClient(
-                    client, address, "token", () -> UUID.randomUUID().toString());
+                    client, address, "token", () -> UUID.randomUUID().toString(), () -> 0);
 
             api.put("/api/v1/regions/here", JsonMapper.shared().createObjectNode(), Optional.empty());
         } finally {

@@ -100,6 +100,15 @@ public final class RunningQuickstart implements AutoCloseable {
         return launch(command, ports);
     }
 
+    /** Starts the default topology with all of its processes in the control group. */
+    static RunningQuickstart startIn(CpuLimit limit, Path dataDirectory, Duration timeout)
+            throws IOException, InterruptedException {
+        Ports ports = freePorts();
+        // Dumping the class archives only serves the next start.
+        ProcessBuilder command = command(dataDirectory, ports, "--no-caches");
+        return launch(command.command(limit.wrap(command.command())), ports, timeout);
+    }
+
     /** Starts the script of the source tree at {@code home}, which must have been built. */
     public static RunningQuickstart startFrom(Path home, Path dataDirectory, List<String> extraArguments)
             throws IOException, InterruptedException {
@@ -122,6 +131,11 @@ public final class RunningQuickstart implements AutoCloseable {
 
     private static RunningQuickstart launch(ProcessBuilder command, Ports ports)
             throws IOException, InterruptedException {
+        return launch(command, ports, START_TIMEOUT);
+    }
+
+    private static RunningQuickstart launch(ProcessBuilder command, Ports ports, Duration timeout)
+            throws IOException, InterruptedException {
         Process launcher =
                 command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         CompletableFuture<Matcher> ready = new CompletableFuture<>();
@@ -133,8 +147,8 @@ public final class RunningQuickstart implements AutoCloseable {
                 .start(() -> readOutput(launcher.getInputStream(), output, ready));
         Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy)); // In case the JVM exits before close().
         try {
-            RunningQuickstart quickstart = new RunningQuickstart(
-                    launcher, ports, ready.get(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS), output);
+            RunningQuickstart quickstart =
+                    new RunningQuickstart(launcher, ports, ready.get(timeout.toSeconds(), TimeUnit.SECONDS), output);
             // The commit that benchmarks compare with has no backups.
             boolean currentBuild = Path.of(command.command().getFirst()).equals(home().resolve("quickstart"));
             if (currentBuild && !command.command().contains("--no-database")) {
