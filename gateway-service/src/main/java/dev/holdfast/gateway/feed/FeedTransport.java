@@ -5,8 +5,10 @@ import dev.holdfast.api.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.client.Credentials;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -15,6 +17,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import tools.jackson.databind.DeserializationFeature;
@@ -53,17 +57,18 @@ public final class FeedTransport {
     }
 
     /**
-     * Sends one poll. The timeout applies to each read, so a large snapshot may take longer.
+     * Sends one poll, and passes each update of the response to {@code receiver} until that returns false. The timeout
+     * applies to each read, so a large snapshot or a stream may take longer.
      *
      * @throws SocketTimeoutException only if the replica accepted the connection
      */
-    RoutingUpdate send(URI address, RoutingPoll poll, Duration timeout) throws IOException {
+    void send(URI address, RoutingPoll poll, Duration timeout, Predicate<RoutingUpdate> receiver) throws IOException {
         URI url = URI.create(address.toString().replaceFirst("/+$", "") + RoutingUpdate.PATH + "?" + poll.query());
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
         connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
         connection.setInstanceFollowRedirects(false);
-        connection.setRequestProperty("Accept", "application/json");
+        connection.setRequestProperty("Accept", "application/x-ndjson, application/json");
         credentials.token().get().ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
         if (connection instanceof HttpsURLConnection https) {
             credentials.tls().ifPresent(tls -> https.setSSLSocketFactory(tls.socketFactory()));
@@ -80,8 +85,21 @@ public final class FeedTransport {
                 throw new IOException(CallFailures.describe(status, new String(problem, StandardCharsets.UTF_8)));
             }
         }
-        try (InputStream body = connection.getInputStream()) {
-            return reader.readValue(body);
+        try (BufferedReader body =
+                new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))) {
+            readUpdates(body, receiver);
+        }
+    }
+
+    /** Each line is an update. An empty line repeats the previous one. */
+    private void readUpdates(BufferedReader body, Predicate<RoutingUpdate> receiver) throws IOException {
+        RoutingUpdate update = reader.readValue(Objects.requireNonNullElse(body.readLine(), ""));
+        while (receiver.test(update)) {
+            String line = body.readLine();
+            if (line == null) {
+                return;
+            }
+            update = line.isEmpty() ? update : reader.readValue(line);
         }
     }
 }

@@ -174,7 +174,18 @@ public final class RoutingFeedClient implements AutoCloseable {
                 applied.revision(),
                 position.stream(),
                 position.state().revision());
-        accept(source, transport.send(source, poll, timeout), applied);
+        transport.send(source, poll, timeout, update -> {
+            accept(source, update, applied);
+            // Changes end the response, and reading that end keeps the connection open for the next poll.
+            return update.snapshot()
+                    || !update.state().revision().equals(poll.after())
+                    || (timeout.equals(TIMEOUT) && isCurrent(source, position, applied));
+        });
+    }
+
+    /** Returns whether a new poll would be the same as the one that was sent with these values. */
+    private synchronized boolean isCurrent(URI source, FeedState.Position position, ClusterState applied) {
+        return !closed && state.equals(applied) && feed.position(source).equals(position);
     }
 
     private synchronized void accept(URI source, RoutingUpdate update, ClusterState appliedAtPoll) {
@@ -213,9 +224,7 @@ public final class RoutingFeedClient implements AutoCloseable {
         connected.remove(source);
         reportedSilence.remove(source);
         feed.forget(source);
-        // The JSON parser wraps a timeout that occurs within the body.
-        boolean readTimedOut =
-                cause instanceof SocketTimeoutException || cause.getCause() instanceof SocketTimeoutException;
+        boolean readTimedOut = cause instanceof SocketTimeoutException;
         Failure failure = new Failure(nanoClock.getAsLong(), cause.toString(), readTimedOut);
         Failure previous = failures.put(source, failure);
         if (!closed && (previous == null || !previous.reason().equals(failure.reason()))) {

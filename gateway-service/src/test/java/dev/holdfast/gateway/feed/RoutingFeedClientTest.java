@@ -72,6 +72,18 @@ class RoutingFeedClientTest {
     }
 
     @Test
+    void staysOnOneRequestWhileIdleAndStillNoticesFrozenSources() {
+        await().until(() -> servers.stream()
+                        .filter(server -> server.updatesWithoutRequest() > 0)
+                        .count()
+                >= 2);
+
+        servers.forEach(RoutingFeedServer::freeze);
+
+        await().until(() -> !client.isConnected());
+    }
+
+    @Test
     void keepsStateWhileStoreIsUnreachable() {
         store.startOutage();
         await().until(() -> !client.isConnected());

@@ -7,6 +7,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Makes a control service serve the routing feed. */
 @AutoConfiguration
@@ -25,7 +26,7 @@ public class RoutingFeedAutoConfiguration {
     }
 
     @Bean
-    RoutingFeedController routingFeedController(RoutingFeed feed) {
-        return new RoutingFeedController(feed, System::nanoTime);
+    RoutingFeedController routingFeedController(RoutingFeed feed, JsonMapper mapper) {
+        return new RoutingFeedController(feed, mapper, System::nanoTime);
     }
 }

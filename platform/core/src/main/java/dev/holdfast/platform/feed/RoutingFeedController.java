@@ -6,28 +6,42 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.Revision;
 import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Serves the routing feed. It is not in the OpenAPI document, because the API proxy does not forward it. */
 @Hidden
 @RestController
-@RequestMapping(path = RoutingUpdate.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
-final class RoutingFeedController {
+@RequestMapping(RoutingUpdate.PATH)
+final class RoutingFeedController implements ApplicationListener<ContextClosedEvent> {
+
+    private static final Logger log = LoggerFactory.getLogger(RoutingFeedController.class);
 
     static final int MAX_GATEWAYS = 1_000;
     private static final int MAX_GATEWAY_ID_LENGTH = 300;
 
     private final RoutingFeed feed;
+    private final JsonMapper mapper;
     private final LongSupplier nanoClock;
+    private volatile boolean stopping;
 
     /** The last poll of each gateway, oldest first. */
     private final SequencedMap<String, LastPoll> polls = new LinkedHashMap<>();
@@ -42,17 +56,21 @@ final class RoutingFeedController {
      */
     record Acknowledgment(String gateway, Revision revision, Duration age) {}
 
-    RoutingFeedController(RoutingFeed feed, LongSupplier nanoClock) {
+    RoutingFeedController(RoutingFeed feed, JsonMapper mapper, LongSupplier nanoClock) {
+        this.mapper = mapper;
         this.feed = feed;
         this.nanoClock = nanoClock;
     }
 
+    /** Responds with an {@link UpdateStream} if the gateway accepts one, and otherwise with its first line. */
     @GetMapping
-    RoutingUpdate poll(
+    void poll(
             @RequestParam String gateway,
             @RequestParam(defaultValue = "0") long applied,
             @RequestParam(defaultValue = "") String stream,
-            @RequestParam(defaultValue = "0") long after)
+            @RequestParam(defaultValue = "0") long after,
+            @RequestHeader(name = HttpHeaders.ACCEPT, defaultValue = "") String accept,
+            HttpServletResponse response)
             throws InterruptedException {
         if (gateway.isEmpty() || gateway.length() > MAX_GATEWAY_ID_LENGTH) {
             throw ProblemException.ofField(
@@ -62,11 +80,25 @@ final class RoutingFeedController {
         }
         RoutingPoll poll = new RoutingPoll(gateway, revision("applied", applied), stream, revision("after", after));
         acknowledge(poll);
-        return feed.poll(poll);
+        RoutingUpdate first = feed.poll(poll);
+        boolean streaming = accept.contains(MediaType.APPLICATION_NDJSON_VALUE);
+        response.setContentType(streaming ? MediaType.APPLICATION_NDJSON_VALUE : MediaType.APPLICATION_JSON_VALUE);
+        UpdateStream.Source rest = () -> streaming && !stopping ? Optional.of(feed.poll(poll)) : Optional.empty();
+        try {
+            UpdateStream.write(poll, first, rest, mapper, response.getOutputStream());
+        } catch (IOException e) {
+            log.debug("Gateway {} has closed its routing feed: {}", gateway, e.getMessage());
+        }
+    }
+
+    /** Ends the streams, because a graceful shutdown waits for them. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        stopping = true;
     }
 
     /** Lists the gateways that have polled this replica, most recent first. */
-    @GetMapping("/gateways")
+    @GetMapping(path = "/gateways", produces = MediaType.APPLICATION_JSON_VALUE)
     synchronized List<Acknowledgment> acknowledgments() {
         long now = nanoClock.getAsLong();
         return polls.reversed().entrySet().stream()

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,6 +38,8 @@ public final class RoutingFeedServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final RoutingFeed feed;
     private final HttpServer server;
+    private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger updates = new AtomicInteger();
     private volatile boolean frozen;
     private volatile Revision acknowledged = Revision.NONE;
 
@@ -61,6 +64,11 @@ public final class RoutingFeedServer implements AutoCloseable {
         return acknowledged;
     }
 
+    /** Returns how many more updates have been sent than requests received. */
+    public int updatesWithoutRequest() {
+        return updates.get() - requests.get();
+    }
+
     /** Stops responding, but keeps all connections open. */
     public void freeze() {
         frozen = true;
@@ -73,6 +81,7 @@ public final class RoutingFeedServer implements AutoCloseable {
                 exchange.sendResponseHeaders(400, -1);
                 return;
             }
+            requests.incrementAndGet();
             acknowledged = new Revision(Long.parseLong(query.group(2)));
             respond(
                     exchange,
@@ -88,15 +97,21 @@ public final class RoutingFeedServer implements AutoCloseable {
 
     private void respond(HttpExchange exchange, RoutingPoll poll) throws IOException, InterruptedException {
         try {
-            RoutingUpdate update = feed.poll(poll);
-            if (frozen) {
-                new CountDownLatch(1).await();
-            }
+            RoutingUpdate first = poll(poll);
             exchange.sendResponseHeaders(200, 0);
-            JSON.writeValue(exchange.getResponseBody(), update);
+            UpdateStream.write(poll, first, () -> Optional.of(poll(poll)), JSON, exchange.getResponseBody());
         } catch (ProblemException | StoreUnavailableException e) {
             exchange.sendResponseHeaders(503, -1);
         }
+    }
+
+    private RoutingUpdate poll(RoutingPoll poll) throws InterruptedException {
+        RoutingUpdate update = feed.poll(poll);
+        updates.incrementAndGet();
+        if (frozen) {
+            new CountDownLatch(1).await();
+        }
+        return update;
     }
 
     @Override

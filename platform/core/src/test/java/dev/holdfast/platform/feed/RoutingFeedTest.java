@@ -265,7 +265,7 @@ class RoutingFeedTest {
     @Test
     void listsBoundedAcknowledgmentsMostRecentFirst() {
         AtomicLong nanos = new AtomicLong();
-        RoutingFeedController controller = new RoutingFeedController(feed, nanos::get);
+        RoutingFeedController controller = new RoutingFeedController(feed, HoldfastJson.jsonMapper(), nanos::get);
         for (int i = 0; i <= RoutingFeedController.MAX_GATEWAYS; i++) {
             controller.acknowledge(new RoutingPoll("gateway-" + i, new Revision(1), "", Revision.NONE));
         }
@@ -282,7 +282,8 @@ class RoutingFeedTest {
     @Test
     void controllerServesPollsAndRejectsInvalidParameters() throws Exception {
         RoutingUpdate snapshot = snapshot();
-        MockMvc mvc = MockMvcBuilders.standaloneSetup(new RoutingFeedController(feed, System::nanoTime))
+        MockMvc mvc = MockMvcBuilders.standaloneSetup(
+                        new RoutingFeedController(feed, HoldfastJson.jsonMapper(), System::nanoTime))
                 .setMessageConverters(new JacksonJsonHttpMessageConverter(HoldfastJson.jsonMapper()))
                 .build();
 
