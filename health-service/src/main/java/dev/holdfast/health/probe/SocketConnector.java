@@ -5,9 +5,15 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.tls.ClientBundles;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.NetUtil;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
@@ -15,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 import reactor.netty.Connection;
 import reactor.netty.resources.LoopResources;
 import reactor.netty.tcp.TcpClient;
@@ -126,25 +133,62 @@ final class SocketConnector {
             ConnectionState state,
             byte[] request,
             Function<byte[], Optional<ProbeOutput>> evaluator) {
-        return connect(target, state).flatMap(connection -> {
-            ByteArrayOutputStream received = new ByteArrayOutputStream();
-            Mono<Void> sent = request.length == 0
-                    ? Mono.empty()
-                    : connection.outbound().sendByteArray(Mono.just(request)).then();
-            return sent.then(connection
-                            .inbound()
-                            .receive()
-                            .asByteArray()
-                            .filter(bytes -> bytes.length > 0)
-                            .concatMapIterable(bytes -> {
-                                received.writeBytes(bytes);
-                                return evaluate(received, state, evaluator).stream()
-                                        .toList();
-                            })
-                            .next())
-                    .switchIfEmpty(Mono.fromSupplier(() -> closedEarlyOutput(received)))
-                    .doFinally(any -> connection.dispose());
-        });
+        return openChannel(target, state)
+                .flatMap(channel -> Mono.create(sink -> {
+                    sink.onDispose(() -> {
+                        var _ = channel.close();
+                    });
+                    channel.pipeline().addLast(new ResponseReader(state, evaluator, sink));
+                    if (request.length > 0) {
+                        channel.writeAndFlush(Unpooled.wrappedBuffer(request))
+                                .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+                    }
+                }));
+    }
+
+    /** Completes {@code sink} with the first result. Later events are ignored, because the channel is closing. */
+    private static final class ResponseReader extends SimpleChannelInboundHandler<ByteBuf> {
+
+        private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+        private final ConnectionState state;
+        private final Function<byte[], Optional<ProbeOutput>> evaluator;
+        private final MonoSink<ProbeOutput> sink;
+        private boolean completed;
+
+        ResponseReader(
+                ConnectionState state, Function<byte[], Optional<ProbeOutput>> evaluator, MonoSink<ProbeOutput> sink) {
+            this.state = state;
+            this.evaluator = evaluator;
+            this.sink = sink;
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, ByteBuf data) {
+            if (!completed && data.isReadable()) {
+                received.writeBytes(ByteBufUtil.getBytes(data));
+                evaluate(received, state, evaluator).ifPresent(this::complete);
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            if (!completed) {
+                complete(closedEarlyOutput(received));
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+            if (!completed) {
+                completed = true;
+                sink.error(failure);
+            }
+        }
+
+        private void complete(ProbeOutput output) {
+            completed = true;
+            sink.success(output);
+        }
     }
 
     private static Optional<ProbeOutput> evaluate(
