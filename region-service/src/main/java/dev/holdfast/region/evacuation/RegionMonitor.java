@@ -76,8 +76,13 @@ final class RegionMonitor {
 
     /** Starts polling the gateways, and returns what is known without reading the store. */
     Sample sample() {
-        traffic.poll();
         ClusterState current = state.get();
+        // An error rate can fail a region only in comparison with another.
+        if (current.regions().size() > 1) {
+            traffic.poll();
+        } else {
+            traffic.pollUnlessIdle();
+        }
         TrafficRates rates = traffic.trafficRates();
         return new Sample(
                 current.revision(),

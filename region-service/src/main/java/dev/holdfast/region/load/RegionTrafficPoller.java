@@ -29,6 +29,9 @@ public final class RegionTrafficPoller {
 
     private static final Logger log = LoggerFactory.getLogger(RegionTrafficPoller.class);
 
+    /** Two polls in a row may fail before the rates become unknown. */
+    static final Duration IDLE_INTERVAL = Duration.ofSeconds(3);
+
     private final Supplier<Map<String, RegionTrafficApi>> gateways;
     private final boolean gatewaysExpected;
     private final Executor executor;
@@ -49,6 +52,15 @@ public final class RegionTrafficPoller {
         this.gatewaysExpected = gatewaysExpected;
         this.executor = executor;
         this.nanoClock = nanoClock;
+    }
+
+    /** Like {@link #poll}, but at most every three seconds while it is known that no gateway forwards any request. */
+    public void pollUnlessIdle() {
+        long now = nanoClock.getAsLong();
+        if (!samples.keySet().equals(gateways.get().keySet())
+                || !samples.values().stream().allMatch(gateway -> gateway.wasIdleWithin(IDLE_INTERVAL, now))) {
+            poll();
+        }
     }
 
     /** Polls every gateway that has no request in flight. */

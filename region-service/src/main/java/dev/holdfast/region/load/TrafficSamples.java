@@ -58,6 +58,16 @@ final class TrafficSamples {
         return samples.size() >= 2 && !isOutsideWindow(samples.getLast(), now);
     }
 
+    /** Returns whether the last sample is more recent than {@code maxAge}, and no counter has changed in its window. */
+    synchronized boolean wasIdleWithin(Duration maxAge, long now) {
+        return samples.size() >= 2
+                && now - samples.getLast().nanos() < maxAge.toNanos()
+                && samples.getFirst()
+                        .report()
+                        .forwarded()
+                        .equals(samples.getLast().report().forwarded());
+    }
+
     synchronized boolean isLost(long now) {
         long lastReportNanos =
                 samples.isEmpty() ? firstPollNanos : samples.getLast().nanos();

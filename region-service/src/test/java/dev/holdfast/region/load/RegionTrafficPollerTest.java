@@ -9,6 +9,7 @@ import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,21 @@ class RegionTrafficPollerTest {
             advanceAndPoll(1);
         }
         assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
+    }
+
+    @Test
+    void pollsIdleGatewaysRarelyUntilOneForwardsARequest() {
+        List<Long> polledAt = new ArrayList<>();
+        gateways = Map.of("one", () -> {
+            polledAt.add(seconds);
+            return gateway("one").traffic();
+        });
+        for (; seconds < 10; seconds++) {
+            report("one", seconds < 6 ? 1 : seconds, 0);
+            poller.pollUnlessIdle();
+        }
+
+        assertThat(polledAt).containsExactly(0L, 1L, 4L, 7L, 8L, 9L);
     }
 
     @Test
