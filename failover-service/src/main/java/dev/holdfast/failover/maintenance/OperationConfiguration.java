@@ -93,6 +93,7 @@ class OperationConfiguration {
                 handlers);
         Controller<OperationId> controller = runtime.newController(
                 new ControllerOptions("operations", 2, settings.leaseTimeToLive(), settings.retryDelay()), engine);
+        controller.refreshKeysOnChange(replica);
         replica.onChange(_ -> controller.wakeAll());
         return controller;
     }

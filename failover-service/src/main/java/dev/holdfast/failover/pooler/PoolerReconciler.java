@@ -72,6 +72,7 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
     /** Returns the controller of this reconciler, which is not started yet. */
     public Controller<ClusterId> newController(ControllerOptions options) {
         Controller<ClusterId> controller = runtime.newController(options, this);
+        controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
         return controller;
     }

@@ -76,6 +76,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
         Controller<ClusterId> controller = runtime.newController(
                 timings.controllerOptions("primary", WORKERS),
                 new PrimaryReconciler(runtime, replica, clients, timings, metrics));
+        controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
         return controller;
     }

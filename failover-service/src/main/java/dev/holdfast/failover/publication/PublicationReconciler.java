@@ -86,6 +86,7 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
                         timings.retryDelay(),
                         timings.maxRetryDelay()),
                 reconciler);
+        controller.refreshKeysOnChange(replica);
         replica.onClusterChange(cluster -> {
             controller.refreshKeys();
             reconciler.publishers.keySet().stream()

@@ -71,6 +71,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
         Controller<ClusterId> controller = runtime.newController(
                 timings.controllerOptions("spare", WORKERS),
                 new SpareReconciler(runtime, replica, clients, timings, metrics));
+        controller.refreshKeysOnChange(replica);
         replica.onClusterChange(controller::wake);
         return controller;
     }

@@ -98,6 +98,7 @@ class DeploymentConfiguration {
                 () -> randomSuffix(random),
                 settings.interval());
         replica.onChange(_ -> reconciler.onStoreChanged());
+        reconciler.controller().refreshKeysOnChange(replica);
         // Do not wait for the state replica after a local write, because the client might be waiting for a rollback.
         writes.onWrite(reconciler::onStoreChanged);
         return reconciler.controller();

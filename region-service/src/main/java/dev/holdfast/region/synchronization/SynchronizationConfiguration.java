@@ -36,6 +36,7 @@ class SynchronizationConfiguration {
                         hooks,
                         Thread.ofVirtual().name("synchronization-hook-", 0).factory())
                 .controller();
+        controller.refreshKeysOnChange(replica);
         replica.onChange(_ -> controller.wakeAll());
         return controller;
     }

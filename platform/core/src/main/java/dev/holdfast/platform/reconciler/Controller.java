@@ -1,5 +1,6 @@
 package dev.holdfast.platform.reconciler;
 
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.StaleVersionException;
@@ -45,6 +46,11 @@ public final class Controller<K> implements SmartLifecycle {
     /** A key that has run for this long is stuck, and no longer claims its lease. */
     private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
+    /** How often keys that follow the cluster state are also listed without a change, while there are some or none. */
+    private static final Duration RESYNC_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration IDLE_RESYNC_INTERVAL = Duration.ofSeconds(30);
+
     private final ReconcilerRuntime runtime;
     private final ControllerOptions options;
     private final Reconciler<K> reconciler;
@@ -58,6 +64,8 @@ public final class Controller<K> implements SmartLifecycle {
     private volatile @Nullable ScheduledThreadPoolExecutor housekeeping;
     private final CoalescingTask keyTask = new CoalescingTask(() -> housekeeping, this::updateKeys);
     private final CoalescingTask leaseTask = new CoalescingTask(() -> housekeeping, this::updateLeases);
+
+    private volatile boolean keysFollowState;
 
     /** Accessed only by the lease task. */
     private long rebalanceAt;
@@ -96,6 +104,15 @@ public final class Controller<K> implements SmartLifecycle {
     /** Lists the keys again as soon as possible. */
     public void refreshKeys() {
         keyTask.request();
+    }
+
+    /**
+     * Lists the keys again whenever the state changes, and otherwise only rarely. For a reconciler whose keys appear only
+     * with a new revision.
+     */
+    public void refreshKeysOnChange(ClusterStateReplica replica) {
+        keysFollowState = true;
+        replica.onChange(_ -> refreshKeys());
     }
 
     /** Lists the keys again and reconciles all of them as soon as possible. */
@@ -209,6 +226,9 @@ public final class Controller<K> implements SmartLifecycle {
             if (added) {
                 leaseTask.request();
             }
+            if (keysFollowState) {
+                return Optional.of(slots.isEmpty() ? IDLE_RESYNC_INTERVAL : RESYNC_INTERVAL);
+            }
         } catch (RuntimeException | Error e) {
             logFailure("list its keys", e);
         }
@@ -238,12 +258,21 @@ public final class Controller<K> implements SmartLifecycle {
             if (balance && renewal && nanoTime() - rebalanceAt >= 0) {
                 rebalance();
             }
-            return Optional.of(leases.untilNextUpdate());
+            return untilNextLeaseUpdate(desired);
         } catch (RuntimeException | Error e) {
             logFailure("renew its leases", e);
             Duration renewal = options.renewalInterval();
             return Optional.of(renewal.compareTo(options.retryInterval()) < 0 ? renewal : options.retryInterval());
         }
+    }
+
+    /** Polls only for leases that are missing. Whatever else changes the desired leases requests the lease task. */
+    private Optional<Duration> untilNextLeaseUpdate(Set<String> desired) {
+        boolean settled = leases.holdsAll(desired) && slots.values().stream().allMatch(Slot::claimsLease);
+        if (!settled) {
+            return Optional.of(leases.untilNextUpdate());
+        }
+        return desired.isEmpty() ? Optional.empty() : Optional.of(leases.untilRenewal());
     }
 
     /** Each replica holds one lease with this prefix, so that the replicas can count each other. */
@@ -311,6 +340,7 @@ public final class Controller<K> implements SmartLifecycle {
             if (exists != now) {
                 exists = now;
                 task.request();
+                leaseTask.request();
             }
         }
 
@@ -385,6 +415,7 @@ public final class Controller<K> implements SmartLifecycle {
                 log.info("The {} controller lost the lease of {}", options.name(), key);
                 // This replica may have regained the lease. The next run discards the key's state if it has not.
                 lease.ifPresent(leases::markLost);
+                leaseTask.request();
                 return options.retryInterval();
             } catch (StaleVersionException e) {
                 outcome = "conflict";
@@ -402,6 +433,9 @@ public final class Controller<K> implements SmartLifecycle {
                 return retryDelay;
             } finally {
                 running = false;
+                if (!claimsLease()) {
+                    leaseTask.request();
+                }
                 timer(outcome).record(nanoTime() - startedAt, TimeUnit.NANOSECONDS);
             }
         }

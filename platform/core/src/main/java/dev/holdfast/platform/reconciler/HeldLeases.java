@@ -85,6 +85,14 @@ final class HeldLeases {
         return nanoTime() - renewAt >= 0;
     }
 
+    boolean holdsAll(Set<String> names) {
+        return grants.keySet().containsAll(names);
+    }
+
+    Duration untilRenewal() {
+        return Duration.ofNanos(Math.max(0, renewAt - nanoTime()));
+    }
+
     Duration untilNextUpdate() {
         return Duration.ofNanos(
                 Math.clamp(renewAt - nanoTime(), 0, options.retryInterval().toNanos()));

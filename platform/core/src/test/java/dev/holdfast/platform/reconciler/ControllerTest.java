@@ -3,6 +3,10 @@ package dev.holdfast.platform.reconciler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -13,10 +17,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -325,6 +329,26 @@ class ControllerTest {
         }
     }
 
+    @Test
+    void sleepingControllerAcquiresLeaseOfKeyThatAppearsWithANewState() {
+        try (ClusterStateReplica state = new ClusterStateReplica(
+                store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory())) {
+            Replica replica = new Replica("one");
+            state.onChange(_ -> replica.keys.add("a"));
+            replica.controller.refreshKeysOnChange(state);
+            replica.controller.start();
+            try {
+                await().until(() -> replica.listings.get() > 0);
+                state.start();
+                store.change(change -> change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED)));
+
+                await().until(() -> replica.calls.contains("a"));
+            } finally {
+                replica.controller.stop();
+            }
+        }
+    }
+
     private void step(int times, Replica... replicas) {
         for (int i = 0; i < times; i++) {
             for (Replica replica : replicas) {
@@ -335,7 +359,8 @@ class ControllerTest {
     }
 
     private final class Replica implements Reconciler<String>, Leases {
-        final Set<String> keys = new HashSet<>();
+        final Set<String> keys = ConcurrentHashMap.newKeySet();
+        final AtomicInteger listings = new AtomicInteger();
         final List<String> calls = new CopyOnWriteArrayList<>();
         final List<String> released = new CopyOnWriteArrayList<>();
         final MeterRegistry meters = new SimpleMeterRegistry();
@@ -356,7 +381,9 @@ class ControllerTest {
 
         @Override
         public Set<String> keys() {
-            return keys;
+            Set<String> current = Set.copyOf(keys);
+            listings.incrementAndGet();
+            return current;
         }
 
         @Override

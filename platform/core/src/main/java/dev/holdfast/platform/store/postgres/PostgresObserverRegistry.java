@@ -24,6 +24,17 @@ final class PostgresObserverRegistry implements ObserverRegistry {
                 EXISTS (SELECT FROM observer_isolation WHERE observer_id = observer.id) AS isolated
             FROM observer ORDER BY id""";
 
+    /** A statement does not see its own writes, so the second query replaces the table for the final one. */
+    private static final String HEARTBEAT = """
+            WITH own AS (
+                INSERT INTO observer (id, location, declared_observers, heartbeat_at)
+                VALUES (:id, :location, :declared, clock_timestamp())
+                ON CONFLICT (id) DO UPDATE SET location = excluded.location,
+                    declared_observers = excluded.declared_observers, heartbeat_at = clock_timestamp()
+                RETURNING *
+            ), observer AS (SELECT * FROM own UNION ALL SELECT * FROM observer WHERE id <> :id)
+            """ + SELECT.formatted("clock_timestamp()");
+
     private final StoreTransactions transactions;
     private final JdbcClient jdbc;
     private final Duration observerTtl;
@@ -36,22 +47,13 @@ final class PostgresObserverRegistry implements ObserverRegistry {
 
     @Override
     public List<Observer> heartbeat(ObserverId id, String location, int declaredObservers) {
-        return transactions.write(() -> {
-            jdbc.sql("""
-                            INSERT INTO observer (id, location, declared_observers, heartbeat_at)
-                            VALUES (:id, :location, :declared, clock_timestamp())
-                            ON CONFLICT (id) DO UPDATE SET location = excluded.location,
-                                declared_observers = excluded.declared_observers,
-                                heartbeat_at = clock_timestamp()""")
-                    .param("id", id.value())
-                    .param("location", location)
-                    .param("declared", declaredObservers)
-                    .update();
-            return jdbc.sql(SELECT.formatted("clock_timestamp()"))
-                    .param("ttl", observerTtl.toMillis())
-                    .query(PostgresObserverRegistry::mapObserver)
-                    .list();
-        });
+        return transactions.runInAutocommit(() -> jdbc.sql(HEARTBEAT)
+                .param("id", id.value())
+                .param("location", location)
+                .param("declared", declaredObservers)
+                .param("ttl", observerTtl.toMillis())
+                .query(PostgresObserverRegistry::mapObserver)
+                .list());
     }
 
     /** Returns all observers with their liveness as of {@code now}. */

@@ -58,10 +58,11 @@ final class PostgresReplicaReports implements ReplicaReports {
     @Override
     public List<Report> current() {
         return transactions
-                .read(() -> jdbc.sql("SELECT document FROM replica_report JOIN replica ON id = replica_id WHERE "
-                                + IS_CURRENT + " ORDER BY reported_at")
-                        .query((row, _) -> row.getString("document"))
-                        .list())
+                .runInAutocommit(
+                        () -> jdbc.sql("SELECT document FROM replica_report JOIN replica ON id = replica_id WHERE "
+                                        + IS_CURRENT + " ORDER BY reported_at")
+                                .query((row, _) -> row.getString("document"))
+                                .list())
                 .stream()
                 .flatMap(PostgresReplicaReports::parse)
                 .toList();

@@ -50,7 +50,7 @@ final class ReencryptionReconciler implements Reconciler<String> {
 
     @Override
     public Set<String> keys() {
-        RevisionCounter counter = transactions.read(() -> RevisionCounter.read(jdbc));
+        RevisionCounter counter = transactions.runInAutocommit(() -> RevisionCounter.read(jdbc));
         encryption.requireKeys(counter);
         pending = !counter.encryptionKeys().equals(List.of(encryption.firstKey()));
         return pending ? Set.of(NAME) : Set.of();
