@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 
 /** Calls the {@code /replica} role probe of the agent, which requires no token. */
@@ -28,13 +29,20 @@ final class HttpLagProbe implements LagProbe {
 
     @Override
     public void probe(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag) {
-        var _ = http.get()
-                .uri(credentials.urlOf(agent) + "/replica?lag=" + maximumLag)
-                .response()
-                .timeout(TIMEOUT)
-                .subscribe(response -> withinLag.accept(response.status().code() == OK), e -> {
+        var _ = getStatus(http, credentials.urlOf(agent) + "/replica?lag=" + maximumLag)
+                .subscribe(status -> withinLag.accept(status == OK), e -> {
                     log.debug("Replication lag probe of the agent at {} failed", agent, e);
                     withinLag.accept(false);
                 });
+    }
+
+    /** Emits the status of the response. Reads the body, because Reactor Netty otherwise closes the connection. */
+    static Mono<Integer> getStatus(HttpClient http, String url) {
+        return http.get()
+                .uri(url)
+                .response((response, body) ->
+                        body.then(Mono.just(response.status().code())))
+                .single()
+                .timeout(TIMEOUT);
     }
 }

@@ -39,15 +39,11 @@ final class HttpPrimaryProbe implements PrimaryProbe {
     }
 
     private void queryAgent(Endpoint agent, String path, Consumer<Result> callback) {
-        var _ = http.get()
-                .uri(credentials.urlOf(agent) + path)
-                .response()
-                .timeout(HttpLagProbe.TIMEOUT)
-                .subscribe(
-                        response -> callback.accept(toResult(response.status().code())), e -> {
-                            log.debug("Primary readiness probe of the agent at {} failed", agent, e);
-                            callback.accept(Result.UNKNOWN);
-                        });
+        var _ = HttpLagProbe.getStatus(http, credentials.urlOf(agent) + path)
+                .subscribe(status -> callback.accept(toResult(status)), e -> {
+                    log.debug("Primary readiness probe of the agent at {} failed", agent, e);
+                    callback.accept(Result.UNKNOWN);
+                });
     }
 
     private static Result toResult(int status) {
