@@ -18,6 +18,10 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationSubject;
 import dev.holdfast.platform.store.postgres.PostgresView.RevisionCounter;
 import java.time.Duration;
 import java.util.List;
@@ -102,6 +106,20 @@ final class StoreWarmUp implements ApplicationRunner {
         NodeHealth health = change.put(new NodeHealth(
                 node.id(), HealthStatus.UNKNOWN, Optional.empty(), 0, change.now(), NAME, Revision.NONE));
         change.put(health);
+        change.put(new Operation(
+                OperationId.derivedFrom(id),
+                NAME,
+                OperationSubject.of(cluster.id(), Optional.empty()),
+                List.of(id),
+                Optional.empty(),
+                OperationState.RUNNING,
+                Map.of(),
+                List.of(),
+                NAME,
+                change.now(),
+                Optional.empty(),
+                Optional.empty(),
+                Revision.NONE));
         change.clusterSnapshot(cluster);
         change.opinionsOn(node.id());
     }
