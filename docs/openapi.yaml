@@ -8526,7 +8526,7 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/Route"
-          maxItems: 100
+          maxItems: 250
           minItems: 0
           description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
         protocol:
@@ -8616,7 +8616,7 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/Route"
-          maxItems: 100
+          maxItems: 250
           minItems: 0
           description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
         protocol:

@@ -55,7 +55,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
 public record ClusterDeclaration(
         Optional<ClusterId> id,
         Redundancy redundancy,
-        @Size(max = 100) List<@NotNull @Valid Route> routes,
+        @Size(max = 250) List<@NotNull @Valid Route> routes,
         NodeProtocol protocol,
         @Valid HealthCheck check,
         @Valid Balancing balancing,
