@@ -129,9 +129,14 @@ public final class ClusterAgentClient {
         return toDecisionReports(new StatusResponses(reports, Map.of(), nanoClock.getAsLong()));
     }
 
+    /** Returns the time since the query was sent. */
+    public Duration ageOf(StatusResponses responses) {
+        return Duration.ofNanos(nanoClock.getAsLong() - responses.requestedAt());
+    }
+
     /** Converts the responses to the report type that the decider uses. */
     public Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> toDecisionReports(StatusResponses responses) {
-        Freshness freshness = new Freshness(Duration.ofNanos(nanoClock.getAsLong() - responses.requestedAt()), false);
+        Freshness freshness = new Freshness(ageOf(responses), false);
         Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> reports = new HashMap<>();
         responses.reports().forEach((node, report) -> reports.put(node, AgentApiMapper.toReport(report, freshness)));
         return reports;

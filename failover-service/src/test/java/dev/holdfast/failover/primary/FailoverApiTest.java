@@ -20,6 +20,7 @@ import dev.holdfast.model.journal.EventType;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,6 +134,20 @@ class FailoverApiTest extends FailoverApiTestBase {
                 .andExpect(jsonPath("$.dataLossSummary").value("no acknowledged write"))
                 .andExpect(jsonPath("$.outage").exists())
                 .andExpect(jsonPath("$.phases[0].name").value("fence"));
+    }
+
+    @Test
+    void queriesAgentsAgainInsteadOfRejectingSwitchoverForALateResponse() throws Exception {
+        awaitSteady();
+        CompletableFuture<Boolean> response = CLUSTERS.agent(db, "a").delayNextQuery();
+
+        try {
+            postAs("operate", "/switchover", "{}").andExpect(status().isAccepted());
+        } finally {
+            response.complete(true);
+        }
+
+        assertThat(CLUSTERS.eventTypes(db)).doesNotContain(EventType.FAILOVER_REJECTED);
     }
 
     @Test

@@ -34,7 +34,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
@@ -50,6 +52,7 @@ final class FakeAgent implements AgentApi {
     private final Map<NodeId, FakeAgent> peers;
     final NodeId node;
     final List<AgentCommand> receivedCommands = new ArrayList<>();
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> slowQuery = new AtomicReference<>();
     volatile boolean unreachable;
     PostgresState state = PostgresState.ABSENT;
     private Optional<PostgresRole> role = Optional.empty();
@@ -101,6 +104,9 @@ final class FakeAgent implements AgentApi {
 
     @Override
     public AgentReport state(Optional<Long> epoch, Optional<PostgresState> known, Optional<Integer> holdMillis) {
+        if (holdMillis.isEmpty()) {
+            Optional.ofNullable(slowQuery.getAndSet(null)).ifPresent(CompletableFuture::join);
+        }
         synchronized (peers) {
             requireReachable();
             return report();
@@ -146,6 +152,13 @@ final class FakeAgent implements AgentApi {
         synchronized (peers) {
             flushLsn += bytes;
         }
+    }
+
+    /** Responds to the next status query of the API only when the returned future is completed. */
+    CompletableFuture<Boolean> delayNextQuery() {
+        CompletableFuture<Boolean> release = new CompletableFuture<>();
+        slowQuery.set(release);
+        return release;
     }
 
     void crash() {

@@ -26,9 +26,9 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
@@ -43,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -56,6 +57,13 @@ public final class FailoverCommands {
 
     /** Limits how far ahead a switchover can be scheduled, because operators would forget an older plan. */
     private static final Duration MAX_SCHEDULE_AHEAD = Duration.ofDays(30);
+
+    /** By default, an agent that hangs delays a rejection by 4 s, which is less than region-service waits. */
+    private static final int MAX_QUERIES = 8;
+
+    /** The rejections that a missing or outdated report can cause. */
+    private static final Set<Rejection.Code> MISSING_REPORT_CODES =
+            Set.of(Rejection.Code.PRIMARY_UNHEALTHY, Rejection.Code.TOO_FEW_STANDBYS, Rejection.Code.NO_CANDIDATE);
 
     private final ClusterStateStore store;
     private final ClusterAgentClient agents;
@@ -104,10 +112,52 @@ public final class FailoverCommands {
     /** Queries the agents of the cluster. This can be slow, so call it outside of store transactions. */
     public StatusResponses queryAgents(ClusterId cluster) {
         ClusterSnapshot snapshot = store.read(view -> requireActivePassiveCluster(view, cluster));
-        FailoverPolicy policy = snapshot.cluster().settings().failoverPolicy().orElseThrow();
-        // Leave half of the freshness period for the decision that uses the reports.
-        Duration timeout = policy.timing().freshness().dividedBy(2);
-        return agents.queryStatus(NodeAddresses.of(snapshot.nodes()), timeout);
+        return agents.queryStatus(NodeAddresses.of(snapshot.nodes()), queryTimeout(snapshot));
+    }
+
+    /** Leaves half of the freshness period for the decision that uses the reports. */
+    private static Duration queryTimeout(ClusterSnapshot snapshot) {
+        return snapshot.cluster()
+                .settings()
+                .failoverPolicy()
+                .orElseThrow()
+                .timing()
+                .freshness()
+                .dividedBy(2);
+    }
+
+    /**
+     * Queries the agents, and calls {@code transaction} with the work that applies the request. Starts over if the
+     * request would be rejected only for lack of reports, and those were late. On a host that is short of CPU time, one
+     * slow query says nothing about a node.
+     *
+     * @param transaction runs the work in a change, and lets its exceptions pass
+     */
+    <T> T submit(ClusterId cluster, RequestTemplate template, Function<Function<StateChange, Outcome>, T> transaction) {
+        RequestTemplate request = template;
+        for (int queries = 1; ; queries++) {
+            StatusResponses responses = queryAgents(cluster);
+            RequestTemplate attempt = request;
+            boolean canRepeat = queries < MAX_QUERIES;
+            try {
+                return transaction.apply(change -> applyRequest(change, cluster, responses, attempt, canRepeat));
+            } catch (LateReportsException e) {
+                // The request must not apply to a primary that has been promoted since it arrived.
+                request = new RequestTemplate(Optional.of(e.epoch), template.factory());
+            }
+        }
+    }
+
+    /** Rolls back the transaction of a request that is to be decided again. */
+    private static final class LateReportsException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final long epoch;
+
+        LateReportsException(long epoch) {
+            this.epoch = epoch;
+        }
     }
 
     /** The nodes of a webhook cluster cannot be queried, so their reports are derived from the store. */
@@ -147,14 +197,32 @@ public final class FailoverCommands {
      */
     public Outcome applyRequest(
             StateChange change, ClusterId cluster, StatusResponses responses, RequestTemplate template) {
+        return applyRequest(change, cluster, responses, template, false);
+    }
+
+    private Outcome applyRequest(
+            StateChange change,
+            ClusterId cluster,
+            StatusResponses responses,
+            RequestTemplate template,
+            boolean canRepeat) {
         ClusterPrimary stored = requirePrimary(change, cluster);
         ClusterSnapshot snapshot = requireActivePassiveCluster(change, cluster);
-        OperatorRequest request = template.factory()
-                .apply(template.epoch().orElse(stored.record().fencingToken().epoch()));
+        long epoch = template.epoch().orElse(stored.record().fencingToken().epoch());
+        OperatorRequest request = template.factory().apply(epoch);
         request.promotionTarget().ifPresent(target -> requireMember(snapshot, target));
         PrimaryDecisionInput input = PrimaryDecisionInput.of(change, snapshot, agentReports(snapshot, responses))
                 .withRequest(request);
         FailoverDecision decision = decider.decide(input.toSnapshot(stored));
+        if (canRepeat
+                && stored.record().phase() == FailoverPhase.STEADY
+                && decision.rejection()
+                        .map(Rejection::code)
+                        .filter(MISSING_REPORT_CODES::contains)
+                        .isPresent()
+                && agents.ageOf(responses).compareTo(queryTimeout(snapshot)) >= 0) {
+            throw new LateReportsException(epoch);
+        }
         boolean isStaleRecord = decision.rejection()
                 .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD)
                 .isPresent();

@@ -1,7 +1,6 @@
 package dev.holdfast.failover.primary.api;
 
 import dev.holdfast.api.replication.PrimaryView;
-import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
 import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.ClusterId;
@@ -170,8 +169,6 @@ class FailoverController {
     }
 
     private ResponseEntity<?> submit(WriteRequest write, ClusterId id, Optional<?> body, RequestTemplate request) {
-        StatusResponses responses = commands.queryAgents(id);
-        return requestHandler.executeWrite(
-                write, id, body, change -> commands.applyRequest(change, id, responses, request));
+        return commands.submit(id, request, work -> requestHandler.executeWrite(write, id, body, work));
     }
 }
