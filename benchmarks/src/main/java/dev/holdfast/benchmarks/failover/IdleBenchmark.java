@@ -56,7 +56,7 @@ final class IdleBenchmark extends Benchmark {
     private boolean noPatroni;
 
     @Mixin
-    private DurationOptions durations = new DurationOptions(120, 120);
+    private DurationOptions durations = new DurationOptions(120, 300);
 
     @Mixin
     private BaselineOptions baselineOptions = new BaselineOptions("5628867e");
