@@ -145,7 +145,7 @@ public final class CompactRuntime {
     public List<String> agentCommand() {
         return command(
                 Services.AGENT,
-                List.of("-Xms40m", "-Xmn12m", "-Xmx96m", "-Dspring.aot.enabled=true"),
+                Services.AGENT_OPTIONS,
                 extractedService(Services.AGENT).mainClass());
     }
 

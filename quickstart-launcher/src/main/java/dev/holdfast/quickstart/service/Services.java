@@ -48,6 +48,16 @@ public final class Services {
     /** The same jar in host mode, which needs its own cache. */
     private static final String HOST_AGENT = "host-agent";
 
+    /** The image and the systemd unit size the heap in the same way. See "Memory" in docs/reference/node-agent.md. */
+    static final List<String> AGENT_OPTIONS = List.of(
+            "-Xms24m",
+            "-Xmn4m",
+            "-XX:MinHeapFreeRatio=20",
+            "-XX:MaxHeapFreeRatio=30",
+            "-XX:TrimNativeHeapInterval=30000",
+            "-Xmx96m",
+            "-Dspring.aot.enabled=true");
+
     private static final String HOST = "http://127.0.0.1:";
 
     /** Slightly longer than the services' own drain timeout. */
@@ -94,7 +104,9 @@ public final class Services {
         List<String> specific = switch (service) {
             case GATEWAY -> gatewayOptions();
             // Under light load, C1 alone starts faster and uses less memory.
-            case AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1", "-Dspring.aot.enabled=true");
+            case AGENT ->
+                Stream.concat(AGENT_OPTIONS.stream(), Stream.of("-XX:TieredStopAtLevel=1"))
+                        .toList();
             case HOST_AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1");
             default -> List.of("-Xmx192m", "-XX:TieredStopAtLevel=1");
         };

@@ -18,6 +18,7 @@ import java.util.Map;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springdoc.core.utils.SpringDocUtils;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -27,6 +28,7 @@ import org.springframework.web.method.HandlerMethod;
 /** Adds the common write parameters and error responses to the OpenAPI document. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(OpenAPI.class)
+@ConditionalOnBooleanProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
 class OpenApiCustomizers {
 
     private static final Map<String, String> COMMON_PROBLEMS = Map.of(
