@@ -2,6 +2,7 @@ package dev.holdfast.client;
 
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
@@ -28,6 +29,7 @@ public final class HttpClients {
             GatewayTrafficApi.class, Scope.GATEWAY_STATS,
             RegionTrafficApi.class, Scope.GATEWAY_STATS,
             AgentApi.class, Scope.NODE_CONTROL,
+            AgentStreamApi.class, Scope.NODE_CONTROL,
             BackupAgentApi.class, Scope.NODE_CONTROL,
             HostApi.class, Scope.HOST_CONTROL);
 

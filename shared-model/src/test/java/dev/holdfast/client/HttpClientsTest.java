@@ -8,6 +8,7 @@ import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;
@@ -42,6 +43,7 @@ class HttpClientsTest {
                 Arguments.of(GatewayTrafficApi.class, Scope.GATEWAY_STATS),
                 Arguments.of(RegionTrafficApi.class, Scope.GATEWAY_STATS),
                 Arguments.of(AgentApi.class, Scope.NODE_CONTROL),
+                Arguments.of(AgentStreamApi.class, Scope.NODE_CONTROL),
                 Arguments.of(HostApi.class, Scope.HOST_CONTROL));
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.failover.agent;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Creates API clients for agents. */
 @FunctionalInterface
@@ -14,5 +15,10 @@ public interface AgentClientFactory {
     /** Returns a client for calls that may take up to {@code timeout}. */
     default AgentApi clientFor(Endpoint address, Duration timeout) {
         return clientFor(address);
+    }
+
+    /** Returns the agent's report stream, or empty if agents can only be polled. */
+    default Optional<ReportStream> streamFor(Endpoint address) {
+        return Optional.empty();
     }
 }

@@ -1,7 +1,9 @@
 package dev.holdfast.failover.agent;
 
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.api.agent.ReportUpdate;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
@@ -17,14 +19,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestClientResponseException;
 
 /**
  * Polls the agents of one cluster, each on its own virtual thread, and caches their latest reports. A poll also shows
  * the agent that the control plane is alive. Polling does not depend on the store.
+ *
+ * <p>While a server runs and its agent responds promptly, a {@link ReportStream} replaces the polls. Its updates have the
+ * interval and the deadline of responses, but most only confirm the previous report (ADR 15).
  *
  * <p>During an idle period, each agent holds one long poll. Its report becomes old meanwhile, so it counts as not polled
  * until it has responded to an ordinary poll again.
@@ -45,6 +53,12 @@ public final class AgentStatusPoller implements AutoCloseable {
     /** The first request of a process also loads its HTTP client, which can take longer than an agent may. */
     private static final Duration FIRST_RESPONSE_TIME = Duration.ofSeconds(5);
 
+    /** How long an agent is polled before a stream is opened, and after one has ended early. */
+    static final Duration STREAM_DELAY = Duration.ofSeconds(5);
+
+    /** A partition closes no connection, so a stream that is silent this long beyond the interval counts as failed. */
+    static final Duration STREAM_TIMEOUT = Duration.ofSeconds(2);
+
     private final ClusterId cluster;
     private final AgentClientFactory clientFactory;
     private final Duration interval;
@@ -56,6 +70,9 @@ public final class AgentStatusPoller implements AutoCloseable {
 
     /** The end of the idle period. Guarded by {@code this}. */
     private long idleUntil;
+
+    /** The planned end of the last idle period. Long polls are cheaper than streams for a cluster that is often idle. */
+    private volatile long lastIdleEnd;
 
     /**
      * The latest report of an agent.
@@ -72,14 +89,14 @@ public final class AgentStatusPoller implements AutoCloseable {
 
         /**
          * Refines the timestamp with the agent's own clock. A report can be newer than its request, for example after a
-         * slow command.
+         * slow command. It is never newer than {@code now}, even if the agent's clock runs fast.
          */
-        ReceivedReport adjustAgainstEarlier(ReceivedReport earlier) {
+        ReceivedReport adjustAgainstEarlier(ReceivedReport earlier, long now) {
             if (!report.instance().equals(earlier.report.instance())) {
                 return this;
             }
             long elapsed = report.uptime().minus(earlier.report.uptime()).toNanos();
-            return new ReceivedReport(report, Math.max(requestedAt, earlier.requestedAt + elapsed));
+            return new ReceivedReport(report, Math.min(now, Math.max(requestedAt, earlier.requestedAt + elapsed)));
         }
     }
 
@@ -102,6 +119,7 @@ public final class AgentStatusPoller implements AutoCloseable {
         this.nanoClock = nanoClock;
         this.onChange = onChange;
         this.idleUntil = nanoClock.getAsLong();
+        this.lastIdleEnd = idleUntil;
     }
 
     /**
@@ -141,6 +159,7 @@ public final class AgentStatusPoller implements AutoCloseable {
      */
     public synchronized void idleFor(Duration period) {
         idleUntil = nanoClock.getAsLong() + period.toNanos();
+        lastIdleEnd = idleUntil;
     }
 
     /** Returns the latest report of each agent that has ever responded. */
@@ -206,7 +225,7 @@ public final class AgentStatusPoller implements AutoCloseable {
             before[0] = known;
             return known == null
                     ? received
-                    : received.isNewerThan(known) ? received.adjustAgainstEarlier(known) : known;
+                    : received.isNewerThan(known) ? received.adjustAgainstEarlier(known, nanoClock.getAsLong()) : known;
         });
         if (before[0] == null || isSignificantChange(before[0].report(), newest.report())) {
             onChange.run();
@@ -251,6 +270,12 @@ public final class AgentStatusPoller implements AutoCloseable {
         private final long startedAt = nanoClock.getAsLong();
         private boolean reachable = true;
         private volatile PendingResponse pending;
+        private volatile Optional<Thread> streamReader = Optional.empty();
+        private volatile long lastUpdateAt;
+        private long streamAfter = startedAt + STREAM_DELAY.toNanos();
+
+        /** Whether the latest report was recent when it arrived. The ages of a stream's updates build on it. */
+        private boolean prompt;
 
         /** Whether the latest report may have aged during an idle period. */
         private volatile boolean outdated;
@@ -273,15 +298,122 @@ public final class AgentStatusPoller implements AutoCloseable {
 
         private void close() {
             closed.countDown();
+            streamReader.ifPresent(Thread::interrupt);
         }
 
         private void run() {
             try {
                 do {
-                    poll();
+                    streamOrPoll();
                 } while (!closed.await(nanosUntilNextPoll(), TimeUnit.NANOSECONDS));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
+            }
+        }
+
+        private void streamOrPoll() throws InterruptedException {
+            Optional<ReportStream> stream = shouldStream() ? clientFactory.streamFor(address) : Optional.empty();
+            if (stream.isPresent() && prompt) {
+                follow(stream.get());
+                return;
+            }
+            if (stream.isPresent()) {
+                // Only a request that the agent does not hold shows how recent its reports are.
+                pollOnce();
+                streamAfter = nanoClock.getAsLong() + STREAM_DELAY.toNanos();
+            }
+            poll();
+        }
+
+        private boolean shouldStream() {
+            return !outdated
+                    && pending.failures() == 0
+                    && nanoClock.getAsLong() - streamAfter >= 0
+                    && !wasIdleRecently()
+                    && Optional.ofNullable(latestReports.get(node))
+                            .filter(latest -> latest.report().state() == PostgresState.RUNNING)
+                            .isPresent();
+        }
+
+        private boolean wasIdleRecently() {
+            return nanoClock.getAsLong() - lastIdleEnd < STREAM_DELAY.toNanos();
+        }
+
+        /** Reads the stream on another thread until it ends, because a read has no timeout of its own. */
+        private void follow(ReportStream stream) throws InterruptedException {
+            long requestedAt = nanoClock.getAsLong();
+            lastUpdateAt = requestedAt;
+            AtomicReference<Optional<RestClientException>> failure = new AtomicReference<>(Optional.empty());
+            Thread reader = Thread.ofVirtual().name("agent-stream-" + node).start(() -> {
+                try {
+                    stream.read(
+                            Optional.of(epoch.get()).filter(known -> known > 0),
+                            interval,
+                            new UpdateRecorder(requestedAt));
+                } catch (RestClientException e) {
+                    failure.set(Optional.of(e));
+                }
+            });
+            streamReader = Optional.of(reader);
+            boolean silent = false;
+            while (reader.isAlive() && !silent && !wasIdleRecently() && closed.getCount() > 0) {
+                long remaining = lastUpdateAt + interval.plus(STREAM_TIMEOUT).toNanos() - nanoClock.getAsLong();
+                silent = !reader.join(Duration.ofNanos(remaining)) && remaining <= 0;
+            }
+            reader.interrupt();
+            reader.join();
+            streamReader = Optional.empty();
+
+            long now = nanoClock.getAsLong();
+            heldUntil = now;
+            if (now - requestedAt < AgentStreamApi.MAX_DURATION.toNanos()) {
+                streamAfter = now + STREAM_DELAY.toNanos();
+            }
+            Optional<RestClientException> error =
+                    failure.get().filter(_ -> closed.getCount() > 0 && !wasIdleRecently());
+            if (error.isPresent() && error.get() instanceof RestClientResponseException) {
+                // An older agent has no stream. If anything else is wrong, the next poll fails too.
+                streamAfter = now + AgentStreamApi.MAX_DURATION.toNanos();
+            } else if (error.isPresent()) {
+                recordFailure(silent ? "its report stream is silent" : CallFailures.describe(error.get()));
+            }
+        }
+
+        /** Records the updates of one stream. */
+        private final class UpdateRecorder implements Consumer<ReportUpdate> {
+
+            private final long requestedAt;
+            private Optional<dev.holdfast.api.agent.AgentReport> previous = Optional.empty();
+
+            private UpdateRecorder(long requestedAt) {
+                this.requestedAt = requestedAt;
+            }
+
+            @Override
+            public void accept(ReportUpdate update) {
+                previous = update.report().or(() -> previous);
+                dev.holdfast.api.agent.AgentReport report = previous.filter(known ->
+                                known.node().equals(node) && known.cluster().equals(cluster))
+                        .orElseThrow(() -> new RestClientException("the stream has no report of this node"));
+                ReceivedReport latest = latestReports.get(node);
+                if (closed.getCount() == 0 || latest == null) {
+                    return;
+                }
+                if (update.report().isPresent()) {
+                    recordReport(report, requestedAt);
+                } else if (update.uptime().compareTo(latest.report().uptime()) > 0) {
+                    // Otherwise, the response to a command has brought a later observation.
+                    recordReport(report.withSequence(update.sequence()).withUptime(update.uptime()), requestedAt);
+                }
+                // Updates that are held up on the way still arrive at regular intervals, so their age counts too.
+                long now = nanoClock.getAsLong();
+                long createdAt = latestReports.getOrDefault(node, latest).requestedAt();
+                prompt = now - createdAt <= interval.toNanos();
+                lastUpdateAt = prompt ? now : createdAt + interval.toNanos();
+                pending = new PendingResponse(
+                        lastUpdateAt
+                                + interval.plus(Freshness.MAX_RESPONSE_TIME).toNanos(),
+                        0);
             }
         }
 
@@ -323,6 +455,8 @@ public final class AgentStatusPoller implements AutoCloseable {
                 }
                 recordReport(report, requestedAt);
                 pending = new PendingResponse(nextResponseDeadline(), 0);
+                ReceivedReport latest = latestReports.get(node);
+                prompt = latest != null && nanoClock.getAsLong() - latest.requestedAt() <= interval.toNanos();
                 if (!reachable) {
                     log.info("Agent of node {} at {} is reachable again", node, address);
                 }

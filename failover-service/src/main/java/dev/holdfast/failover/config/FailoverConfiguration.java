@@ -1,10 +1,12 @@
 package dev.holdfast.failover.config;
 
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.ReportStream;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.pooler.PoolerReconciler;
 import dev.holdfast.failover.primary.FailoverClients;
@@ -23,6 +25,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,6 +33,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
@@ -37,10 +41,12 @@ import org.springframework.web.client.RestClient;
 class FailoverConfiguration {
 
     @Bean
-    AgentClientFactory agentCalls(RestClient.Builder builder, FailoverSettings settings, Credentials credentials) {
+    AgentClientFactory agentCalls(
+            RestClient.Builder builder, FailoverSettings settings, Credentials credentials, JsonMapper mapper) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
         record Key(Endpoint address, Duration timeout) {}
         Map<Key, AgentApi> agents = new ConcurrentHashMap<>();
+        Map<Endpoint, ReportStream> streams = new ConcurrentHashMap<>();
         return new AgentClientFactory() {
             @Override
             public AgentApi clientFor(Endpoint address) {
@@ -51,6 +57,14 @@ class FailoverConfiguration {
             public AgentApi clientFor(Endpoint address, Duration timeout) {
                 return agents.computeIfAbsent(
                         new Key(address, timeout), _ -> clients.agentClient(AgentApi.class, address, timeout));
+            }
+
+            @Override
+            public Optional<ReportStream> streamFor(Endpoint address) {
+                Duration timeout = AgentStreamApi.MAX_DURATION.multipliedBy(2);
+                return Optional.of(streams.computeIfAbsent(
+                        address,
+                        _ -> ReportStream.of(clients.agentClient(AgentStreamApi.class, address, timeout), mapper)));
             }
         };
     }

@@ -125,6 +125,18 @@ class AgentStatusPollerTest {
     }
 
     @Test
+    void agentClockThatRunsFastDoesNotKeepReportFresh() {
+        poller.recordReport(
+                report("one", 1, Duration.ofSeconds(1), PostgresState.RUNNING), advanceClockTo(Duration.ofSeconds(1)));
+        poller.recordReport(
+                report("one", 2, Duration.ofSeconds(9), PostgresState.RUNNING), advanceClockTo(Duration.ofSeconds(2)));
+
+        advanceClockTo(Duration.ofSeconds(5));
+
+        assertThat(latestReport().age()).isEqualTo(Duration.ofSeconds(3));
+    }
+
+    @Test
     void ignoresReportFromAnotherCluster() {
         poller.recordReport(
                 report(new ClusterId("mail"), "one", 1, Duration.ofSeconds(1), PostgresState.RUNNING),

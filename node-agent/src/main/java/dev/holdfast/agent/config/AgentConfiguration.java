@@ -29,9 +29,11 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.springframework.beans.factory.ObjectProvider;
@@ -56,8 +58,14 @@ class AgentConfiguration {
     /** The property that selects host mode. */
     static final String HOST = "holdfast.agent.host";
 
-    /** Short enough to detect a pause within a fraction of the tolerance. */
-    private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(100);
+    /** Short enough that the time between two readings of the clocks is a small part of the tolerance. */
+    private static final int HEARTBEATS_PER_TOLERANCE = 4;
+
+    /** A third of the margin by which the server is stopped before its lease expires. */
+    private static final Duration LEASE_INTERVAL = Duration.ofMillis(100);
+
+    /** The command that grants a lease triggers the loop. */
+    private static final Duration NO_LEASE_INTERVAL = Duration.ofSeconds(1);
 
     /** Short enough that a server that logs errors at full speed stays within the size limit of the log file. */
     private static final Duration SERVER_LOG_INTERVAL = Duration.ofSeconds(1);
@@ -65,23 +73,21 @@ class AgentConfiguration {
     /** Sufficient for data that is retained for a day. */
     private static final Duration REPLACED_DATA_INTERVAL = Duration.ofSeconds(10);
 
-    private static final Duration DRIFT_CHECK_INTERVAL = Duration.ofSeconds(1);
-
     private static final Duration STORAGE_CHECK_INTERVAL = Duration.ofMillis(900);
 
     private static final Duration CONTROL_API_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * Forwards notifications that the server has exited or was changed. Needed because the listener is created after
-     * the components that notify it.
+     * Forwards notifications that the server has exited or was changed. Needed because the listeners are created after
+     * the components that notify them.
      */
     static final class ChangeNotifier implements Runnable {
 
-        private final AtomicReference<Runnable> listener = new AtomicReference<>(() -> {});
+        private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
         @Override
         public void run() {
-            listener.get().run();
+            listeners.forEach(Runnable::run);
         }
     }
 
@@ -180,16 +186,29 @@ class AgentConfiguration {
     }
 
     @Bean(initMethod = "start")
-    ControlLoop heartbeat(PauseDetector pauseDetector, ProblemRegistry problems) {
-        return new ControlLoop("heartbeat", HEARTBEAT_INTERVAL, pauseDetector::check, problems);
+    ControlLoop heartbeat(PauseDetector pauseDetector, AgentSettings settings, ProblemRegistry problems) {
+        return new ControlLoop(
+                "heartbeat",
+                settings.freezeTolerance().dividedBy(HEARTBEATS_PER_TOLERANCE),
+                pauseDetector::check,
+                problems);
     }
 
     /** Runs on a dedicated thread, so that nothing delays stopping the server when its lease expires. */
     @Bean(initMethod = "start")
     ControlLoop leaseLoop(
-            PostgresEngine engine, CommandExecutor executor, PrimaryLease lease, ProblemRegistry problems) {
-        return new ControlLoop(
-                "lease", HEARTBEAT_INTERVAL, new LeaseEnforcer(engine, executor, lease)::enforce, problems);
+            PostgresEngine engine,
+            CommandExecutor executor,
+            PrimaryLease lease,
+            ChangeNotifier changeNotifier,
+            ProblemRegistry problems) {
+        ControlLoop loop = new ControlLoop(
+                "lease",
+                () -> executor.record().leasedIn().isPresent() ? LEASE_INTERVAL : NO_LEASE_INTERVAL,
+                new LeaseEnforcer(engine, executor, lease)::enforce,
+                problems);
+        changeNotifier.listeners.add(loop::trigger);
+        return loop;
     }
 
     @Bean
@@ -235,22 +254,28 @@ class AgentConfiguration {
     ControlLoop slotLoop(
             PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
         return new ControlLoop(
-                "slots", DRIFT_CHECK_INTERVAL, new SlotMonitor(engine, executor, supervisor)::check, problems);
+                "slots",
+                engine.localServer().activity()::sampleInterval,
+                new SlotMonitor(engine, executor, supervisor)::check,
+                problems);
     }
 
     @Bean(initMethod = "start")
     ControlLoop driftLoop(
             PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
         return new ControlLoop(
-                "drift", DRIFT_CHECK_INTERVAL, new DriftMonitor(engine, executor, supervisor)::check, problems);
+                "drift",
+                engine.localServer().activity()::sampleInterval,
+                new DriftMonitor(engine, executor, supervisor)::check,
+                problems);
     }
 
     @Bean
     StorageProbe storageProbe(
             PostgresEngine engine, PostgresSupervisor supervisor, AgentSettings settings, LongSupplier nanoClock) {
-        // A write that blocks must not occupy the carrier of a virtual thread.
-        Executor writer =
-                write -> Thread.ofPlatform().name("storage-write").daemon().start(write);
+        // A write that blocks must not occupy the carrier of a virtual thread. The thread ends when it is unused.
+        Executor writer = Executors.newCachedThreadPool(
+                Thread.ofPlatform().name("storage-write").daemon().factory());
         return new StorageProbe(
                 () -> {
                     engine.measureDiskUsage();
@@ -313,7 +338,7 @@ class AgentConfiguration {
             @SuppressWarnings("UnusedVariable") ShutdownHandler shutdownHandler,
             ProblemRegistry problems) {
         ControlLoop loop = new ControlLoop("supervisor", settings.interval(), supervisor::reconcile, problems);
-        changeNotifier.listener.set(loop::trigger);
+        changeNotifier.listeners.add(loop::trigger);
         return loop;
     }
 }

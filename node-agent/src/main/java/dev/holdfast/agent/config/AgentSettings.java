@@ -39,7 +39,8 @@ import org.springframework.validation.annotation.Validated;
  *     durability, the watchdog still stops a primary whose lease expires
  * @param commandWait how long a command request blocks before the agent responds that it is in progress. Keep it below
  *     {@code holdfast.failover.response-timeout}
- * @param interval the interval between checks of the server. A server exit is detected immediately
+ * @param interval the interval between checks of the server. A server exit is detected immediately. A value above
+ *     {@code holdfast.failover.poll-interval} saves nothing, because each report then needs its own check
  * @param retryInterval the delay between attempts to start a standby or to archive leftover WAL
  * @param freezeTolerance the longest process pause or clock jump after which a primary need not verify its role
  * @param confirmationTimeout how long after a pause an unverified primary keeps serving before clients are disconnected
@@ -64,7 +65,7 @@ public record AgentSettings(
         @DefaultValue("1s") @NotNull @DurationMin(millis = 1) @DurationMax(minutes = 1)
         Duration commandWait,
 
-        @DefaultValue("200ms") @NotNull @DurationMin(millis = 20) @DurationMax(seconds = 10)
+        @DefaultValue("250ms") @NotNull @DurationMin(millis = 20) @DurationMax(seconds = 10)
         Duration interval,
 
         @DefaultValue("5s") @NotNull @DurationMin(millis = 100) @DurationMax(minutes = 10)

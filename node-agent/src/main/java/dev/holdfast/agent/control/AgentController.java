@@ -11,11 +11,15 @@ import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -32,10 +36,13 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Agent", description = "Agent of a PostgreSQL node, called by failover-service")
 class AgentController {
 
+    private static final Logger log = LoggerFactory.getLogger(AgentController.class);
+
     static final int MAX_HOLD_MILLIS = 10_000;
 
     private final CommandExecutor executor;
     private final ReportBuilder reportBuilder;
+    private final ReportStreamer streamer;
     private final ControlPlaneContact contact;
     private final PauseDetector pauseDetector;
     private final PostgresSupervisor supervisor;
@@ -43,11 +50,13 @@ class AgentController {
     AgentController(
             CommandExecutor executor,
             ReportBuilder reportBuilder,
+            ReportStreamer streamer,
             ControlPlaneContact contact,
             PauseDetector pauseDetector,
             PostgresSupervisor supervisor) {
         this.executor = executor;
         this.reportBuilder = reportBuilder;
+        this.streamer = streamer;
         this.contact = contact;
         this.pauseDetector = pauseDetector;
         this.supervisor = supervisor;
@@ -64,16 +73,39 @@ class AgentController {
             @RequestParam(required = false) Optional<PostgresState> knownState,
             @RequestParam(required = false) Optional<@Min(0) @Max(MAX_HOLD_MILLIS) Integer> holdMillis)
             throws InterruptedException {
-        pauseDetector.check();
-        if (isServiceCaller()) {
-            contact.recordContact(epoch, executor.record().accepted().epoch());
-        }
+        recordContact(epoch);
         if (knownState.isPresent() && holdMillis.isPresent()) {
             // Contact is recorded when a poll starts, so the next poll must start well within the isolation timeout.
             long limitMillis = supervisor.isolationTimeout().toMillis() / 2;
             supervisor.awaitStateChange(knownState.get(), Duration.ofMillis(Math.min(holdMillis.get(), limitMillis)));
         }
         return reportBuilder.build();
+    }
+
+    @GetMapping(path = "/updates", produces = MediaType.APPLICATION_NDJSON_VALUE)
+    @Operation(
+            summary = "Stream node state",
+            description = "Sends one line per interval for up to a minute: a report if the node has changed, and"
+                    + " otherwise a confirmation of the previous one.")
+    void updates(
+            @RequestParam(required = false) Optional<Long> epoch,
+            @RequestParam @Min(1) @Max(MAX_HOLD_MILLIS) int intervalMillis,
+            HttpServletResponse response)
+            throws InterruptedException {
+        recordContact(epoch);
+        response.setContentType(MediaType.APPLICATION_NDJSON_VALUE);
+        try {
+            streamer.stream(Duration.ofMillis(intervalMillis), response.getOutputStream());
+        } catch (IOException e) {
+            log.debug("The caller has closed its report stream: {}", e.getMessage());
+        }
+    }
+
+    private void recordContact(Optional<Long> epoch) {
+        pauseDetector.check();
+        if (isServiceCaller()) {
+            contact.recordContact(epoch, executor.record().accepted().epoch());
+        }
     }
 
     @PostMapping("/commands")

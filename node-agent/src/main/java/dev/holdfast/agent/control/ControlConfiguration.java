@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the agent's reports and metrics. */
 @Configuration(proxyBeanMethods = false)
@@ -32,6 +33,12 @@ class ControlConfiguration {
             FailureTrackingCommandHandler failures,
             LongSupplier nanoClock) {
         return new ReportBuilder(engine, executor, supervisor, pauseDetector, lease, storage, failures, nanoClock);
+    }
+
+    @Bean
+    ReportStreamer reportStreamer(
+            ReportBuilder reports, PostgresSupervisor supervisor, JsonMapper mapper, LongSupplier nanoClock) {
+        return new ReportStreamer(reports, supervisor, mapper, nanoClock);
     }
 
     @Bean

@@ -17,6 +17,7 @@ import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.api.agent.ReportUpdate;
 import dev.holdfast.api.agent.StandbyView;
 import dev.holdfast.model.id.DnsLabel;
 import dev.holdfast.model.id.NodeId;
@@ -40,17 +41,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Builds agent reports. Each report queries the server again and omits values that are unavailable. */
+/** Builds agent reports. Each report queries the server again and omits values that are unavailable. Thread-safe. */
 final class ReportBuilder {
 
     private static final Logger log = LoggerFactory.getLogger(ReportBuilder.class);
 
     /** Standbys reply every second. One that is silent this long may be down although its connection is open. */
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A standby that hangs delays no failover until it is needed, and each command then checks it again. */
+    private static final Duration STANDBY_PING_INTERVAL = Duration.ofSeconds(5);
+
+    /** How long a confirmation may rely on {@link Details}, which otherwise change only with the record or the server. */
+    private static final Duration DETAILS_INTERVAL = Duration.ofSeconds(3);
 
     private final PostgresEngine engine;
     private final CommandExecutor executor;
@@ -62,6 +70,19 @@ final class ReportBuilder {
     private final LongSupplier nanoClock;
     private final AtomicLong sequence = new AtomicLong();
     private volatile Optional<WalPosition> confirmed = Optional.empty();
+    private volatile Optional<Details> lastDetails = Optional.empty();
+
+    /** The parts of a report that are read from files or need further queries. */
+    private record Details(
+            AgentRecord record,
+            long readAt,
+            Optional<Lsn> forkedAt,
+            Optional<NodeParameters> parameters,
+            Optional<FencingToken> clonedBy,
+            List<DivergedWal> divergedWal,
+            List<String> retainedDirectories,
+            Optional<String> lastRestartId,
+            List<NodeProblem> problems) {}
 
     ReportBuilder(
             PostgresEngine engine,
@@ -83,6 +104,49 @@ final class ReportBuilder {
     }
 
     AgentReport build() {
+        return build(this::observeServer);
+    }
+
+    /**
+     * Confirms the previous report if the supervisor's check finds the node as that report describes it, and otherwise
+     * builds a new one. A new report never uses the supervisor's observation, which may predate the last command.
+     */
+    ReportUpdate update(AgentReport previous, NodeStatus status) {
+        // Taken first, so that the report of a command that the record below does not show yet has a higher number.
+        long number = sequence.incrementAndGet();
+        Duration checkedAt = lease.uptime().minusNanos(nanoClock.getAsLong() - status.startedAt());
+        AgentRecord record = executor.record();
+        Optional<ServerObservation> observed = status.observation();
+        if (observed.isEmpty() || record.fenced().isPresent() || !executor.isIdle()) {
+            return ReportUpdate.of(build());
+        }
+        try {
+            engine.ping(observed.get().inRecovery() ? STANDBY_PING_INTERVAL : PostgresEngine.PING_INTERVAL);
+        } catch (PostgresException e) {
+            log.debug("{}", e.getMessage());
+            return ReportUpdate.of(build(Optional::empty));
+        }
+        WalStatus wal = walStatus(record, status.state(), observed);
+        Details details = lastDetails
+                .filter(last -> last.record().equals(record)
+                        && nanoClock.getAsLong() - last.readAt() < DETAILS_INTERVAL.toNanos())
+                .orElseGet(() -> readDetails(record, observed, wal));
+        AgentReport current = assemble(checkedAt, status, status.state(), observed, wal, details);
+        return withoutTimes(current).equals(withoutTimes(previous))
+                ? new ReportUpdate(number, checkedAt.truncatedTo(ChronoUnit.MILLIS), Optional.empty())
+                : ReportUpdate.of(build());
+    }
+
+    /** Omits what differs between any two reports. A standby that stops replying still shows in the sender. */
+    private static AgentReport withoutTimes(AgentReport report) {
+        return report.with(copy -> copy.sequence(0)
+                .uptime(Duration.ZERO)
+                .standbys(report.standbys().stream()
+                        .map(standby -> standby.withMillisSinceLastReply(0))
+                        .toList()));
+    }
+
+    private AgentReport build(Supplier<Optional<ServerObservation>> observer) {
         // Read first, because the recipient assumes that the report is at least as recent as this time.
         Duration uptime = lease.uptime();
         // Read before the server is queried, so that a command accepted in between is not reported as done.
@@ -90,13 +154,14 @@ final class ReportBuilder {
         NodeStatus status = supervisor.status();
         // Read before the end of WAL, so that a server reported as fenced had already stopped when its WAL was read.
         PostgresState state = postgresState(record, status);
-        Optional<ServerObservation> observed = observeServer();
+        Optional<ServerObservation> observed = observer.get();
         WalStatus walStatus = walStatus(record, state, observed);
-        Optional<AgentReport.Sender> sender =
-                observed.flatMap(server -> engine.senderReport(server, flushLsnByStandby(server, status.replies())));
-        sender.flatMap(senders -> senders.effective().confirmedLsn(senders.flushed()))
-                .flatMap(lsn -> walStatus.position().map(own -> new WalPosition(own.timeline(), lsn)))
-                .ifPresent(this::recordConfirmed);
+        Details details = readDetails(record, observed, walStatus);
+        return assemble(uptime, status, state, observed, walStatus, details).withSequence(sequence.incrementAndGet());
+    }
+
+    private Details readDetails(AgentRecord record, Optional<ServerObservation> observed, WalStatus walStatus) {
+        long readAt = nanoClock.getAsLong();
         List<NodeProblem> found = new ArrayList<>();
         Optional<NodeParameters> parameters =
                 bestEffort("parameters", () -> Optional.of(engine.parameterStatus(observed)));
@@ -109,9 +174,39 @@ final class ReportBuilder {
         List<DivergedWal> divergedWal = required(
                         "its record of diverged WAL", () -> Optional.of(engine.divergedWal()), found)
                 .orElse(List.of());
+        Details details = new Details(
+                record,
+                readAt,
+                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.forkLsn(at.timeline()))),
+                parameters,
+                clonedBy,
+                divergedWal,
+                bestEffort("retained data", () -> Optional.of(engine.retainedDirectories()))
+                        .map(retained -> retained.stream().map(Path::toString).toList())
+                        .orElse(List.of()),
+                bestEffort("restart", engine::lastRestartId),
+                List.copyOf(found));
+        lastDetails = Optional.of(details);
+        return details;
+    }
+
+    /** Returns a report without a sequence number. */
+    private AgentReport assemble(
+            Duration uptime,
+            NodeStatus status,
+            PostgresState state,
+            Optional<ServerObservation> observed,
+            WalStatus walStatus,
+            Details details) {
+        AgentRecord record = details.record();
+        Optional<AgentReport.Sender> sender =
+                observed.flatMap(server -> engine.senderReport(server, flushLsnByStandby(server, status.replies())));
+        sender.flatMap(senders -> senders.effective().confirmedLsn(senders.flushed()))
+                .flatMap(lsn -> walStatus.position().map(own -> new WalPosition(own.timeline(), lsn)))
+                .ifPresent(this::recordConfirmed);
         return new AgentReport(
                 lease.instanceId(),
-                sequence.incrementAndGet(),
+                0,
                 uptime,
                 record.cluster(),
                 record.node(),
@@ -123,28 +218,26 @@ final class ReportBuilder {
                 walStatus.promotable(),
                 walStatus.stoppedCleanly(),
                 walStatus.position(),
-                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.forkLsn(at.timeline()))),
+                details.forkedAt(),
                 observed.flatMap(server -> upstreamNode(record, server)),
                 sender,
-                clonedBy,
+                details.clonedBy(),
                 observed.flatMap(ServerObservation::replayed),
                 observed.map(server -> standbyViews(server, status.replies())).orElse(List.of()),
                 observed.map(ServerObservation::systemIdentifier)
                         .or(() -> bestEffort("system", engine::systemIdentifier)),
                 observed.map(ServerObservation::serverVersion),
                 pauseDetector.lastPause(),
-                bestEffort("retained data", () -> Optional.of(engine.retainedDirectories()))
-                        .map(retained -> retained.stream().map(Path::toString).toList())
-                        .orElse(List.of()),
-                bestEffort("restart", engine::lastRestartId),
-                parameters,
+                details.retainedDirectories(),
+                details.lastRestartId(),
+                details.parameters(),
                 observed.map(ServerObservation::slots).orElse(List.of()),
                 new DataLossExposure(
                         record.leasedIn().map(_ -> lease.remainingTime()),
                         supervisor.lastKnownLsn(),
-                        divergedWal,
+                        details.divergedWal(),
                         engine.recentDrifts(),
-                        conditions(observed.or(status::observation), found)));
+                        conditions(observed.or(status::observation), details.problems())));
     }
 
     private NodeConditions conditions(Optional<ServerObservation> observed, List<NodeProblem> found) {

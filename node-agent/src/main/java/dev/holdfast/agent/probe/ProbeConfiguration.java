@@ -1,55 +1,38 @@
 package dev.holdfast.agent.probe;
 
 import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.lease.PrimaryLease;
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.supervision.PauseDetector;
+import dev.holdfast.agent.supervision.PostgresSupervisor;
+import dev.holdfast.platform.web.ProblemWriter;
 import java.util.function.LongSupplier;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.annotation.Order;
-import org.springframework.security.config.annotation.web.builders.HttpSecurity;
-import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
-import org.springframework.security.config.http.SessionCreationPolicy;
-import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.core.Ordered;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Permits unauthenticated access to the probe endpoints, because load balancers have no tokens. */
+/** Serves the role probes ahead of all other filters, and so without authentication. */
 @Configuration(proxyBeanMethods = false)
 class ProbeConfiguration {
 
-    private static final String[] PATHS = {
-        "/",
-        "/primary",
-        "/master",
-        "/leader",
-        "/read-write",
-        "/standby-leader",
-        "/standby_leader",
-        "/replica",
-        "/read-only",
-        "/read-only-sync",
-        "/read-only-quorum",
-        "/sync",
-        "/synchronous",
-        "/quorum",
-        "/async",
-        "/asynchronous",
-        "/health",
-        "/liveness",
-        "/readiness"
-    };
-
     @Bean
-    @Order(0)
-    SecurityFilterChain probes(HttpSecurity http) throws Exception {
-        return http.securityMatcher(PATHS)
-                .authorizeHttpRequests(requests -> requests.anyRequest().permitAll())
-                .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-                .csrf(AbstractHttpConfigurer::disable)
-                .requestCache(AbstractHttpConfigurer::disable)
-                .build();
-    }
-
-    @Bean
-    SyncStateCache syncStateCache(PostgresEngine engine, CommandExecutor executor, LongSupplier nanoClock) {
-        return new SyncStateCache(engine, executor, nanoClock);
+    FilterRegistrationBean<ProbeFilter> probes(
+            PostgresEngine engine,
+            PostgresSupervisor supervisor,
+            CommandExecutor executor,
+            PauseDetector pauseDetector,
+            PrimaryLease lease,
+            LongSupplier nanoClock,
+            Poller.Sleeper sleeper,
+            JsonMapper mapper,
+            ProblemWriter problems) {
+        SyncStateCache syncState = new SyncStateCache(engine, executor, nanoClock);
+        FilterRegistrationBean<ProbeFilter> registration = new FilterRegistrationBean<>(new ProbeFilter(
+                supervisor, executor, pauseDetector, syncState, lease, nanoClock, sleeper, mapper, problems));
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return registration;
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,11 +18,15 @@ public final class ControlLoop implements AutoCloseable {
 
     private final String threadName;
     private final Runnable task;
-    private final Duration interval;
+    private final Supplier<Duration> interval;
     private final Semaphore triggers = new Semaphore(0);
     private @Nullable Thread thread;
 
     public ControlLoop(String threadName, Duration interval, Runnable task) {
+        this(threadName, () -> interval, task);
+    }
+
+    private ControlLoop(String threadName, Supplier<Duration> interval, Runnable task) {
         this.threadName = threadName;
         this.task = task;
         this.interval = interval;
@@ -29,6 +34,11 @@ public final class ControlLoop implements AutoCloseable {
 
     /** Creates a loop whose unexpected errors are also reported as a problem of the node. */
     public ControlLoop(String threadName, Duration interval, Runnable task, ProblemRegistry problems) {
+        this(threadName, () -> interval, task, problems);
+    }
+
+    /** Like the constructor with a fixed interval, but asks for the interval after each run. */
+    public ControlLoop(String threadName, Supplier<Duration> interval, Runnable task, ProblemRegistry problems) {
         this(threadName, interval, () -> {
             try {
                 task.run();
@@ -68,7 +78,7 @@ public final class ControlLoop implements AutoCloseable {
                 log.error("Unexpected error in a control loop", e);
             }
             try {
-                if (triggers.tryAcquire(interval.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (triggers.tryAcquire(interval.get().toMillis(), TimeUnit.MILLISECONDS)) {
                     triggers.drainPermits();
                 }
             } catch (InterruptedException e) {

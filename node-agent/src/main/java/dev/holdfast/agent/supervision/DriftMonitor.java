@@ -5,10 +5,14 @@ import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.model.postgres.Drift;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Checks the assumptions of the failover protocol on a running server, with or without a control plane. Not thread-safe. */
 public final class DriftMonitor {
@@ -18,6 +22,10 @@ public final class DriftMonitor {
     private final PostgresEngine engine;
     private final CommandExecutor executor;
     private final PostgresSupervisor supervisor;
+    private Optional<Inputs> audited = Optional.empty();
+
+    /** What the results of the checks depend on. */
+    private record Inputs(AgentRecord record, OptionalLong quietPeriod) {}
 
     public DriftMonitor(PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor) {
         this.engine = engine;
@@ -29,7 +37,10 @@ public final class DriftMonitor {
         }
     }
 
-    /** Runs each check once. A check that fails is reported as a problem, and repeated by the next call. */
+    /**
+     * Runs each check once, unless the server is quiet and the checks have found nothing. A check that fails is reported
+     * as a problem, and repeated by the next call.
+     */
     public void check() {
         AgentRecord record = executor.record();
         if (record.assignment().isEmpty() || record.fenced().isPresent() || !engine.isReady()) {
@@ -38,12 +49,25 @@ public final class DriftMonitor {
             return;
         }
         List<NodeProblem> failures = new ArrayList<>();
+        LocalServer local = engine.localServer();
+        audit("the server's activity", () -> local.activity().sample(local), failures);
+        Inputs inputs = new Inputs(record, local.activity().quietPeriod());
+        if (inputs.quietPeriod().isPresent() && audited.equals(Optional.of(inputs)) && !hasFindings()) {
+            return;
+        }
+        audited = Optional.of(inputs);
         audit("postgresql.auto.conf", this::removeOverrides, failures);
         audit("the prerequisites of failover", engine::auditServer, failures);
         if (record.servesAsPrimary()) {
             audit("durability", () -> engine.auditDurability(record.syncQuorum().orElse(SyncQuorum.NONE)), failures);
         }
         engine.problems().update(SOURCE, failures);
+    }
+
+    /** A finding is reported only for as long as the checks repeat it. */
+    private boolean hasFindings() {
+        return !engine.problems().current().isEmpty()
+                || engine.recentDrifts().stream().anyMatch(Drift::ongoing);
     }
 
     private void removeOverrides() throws PostgresException {

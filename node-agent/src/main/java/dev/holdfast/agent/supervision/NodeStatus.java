@@ -8,11 +8,13 @@ import java.util.Optional;
 /**
  * The result of the supervisor's last check.
  *
- * @param observedAt on the monotonic clock
+ * @param startedAt when the check began, on the monotonic clock; the observation is at least this recent
+ * @param observedAt when it ended, on the monotonic clock
  * @param detail a human-readable reason for the state, if there is one
  * @param observation empty if the server did not respond
  */
 public record NodeStatus(
+        long startedAt,
         long observedAt,
         PostgresState state,
         Optional<String> detail,
@@ -21,6 +23,6 @@ public record NodeStatus(
 
     static NodeStatus unknown(long observedAt) {
         return new NodeStatus(
-                observedAt, PostgresState.STOPPED, Optional.empty(), Optional.empty(), StandbyReplies.NONE);
+                observedAt, observedAt, PostgresState.STOPPED, Optional.empty(), Optional.empty(), StandbyReplies.NONE);
     }
 }

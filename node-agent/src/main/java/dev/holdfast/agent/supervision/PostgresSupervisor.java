@@ -20,8 +20,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,9 @@ public final class PostgresSupervisor implements AutoCloseable {
 
     private static final String TASK = "supervise its server";
 
+    /** Standbys reply every second. */
+    private static final Duration MAX_REPLY_GAP = Duration.ofSeconds(2);
+
     private final PostgresEngine engine;
     private final CommandExecutor executor;
     private final PauseDetector pauseDetector;
@@ -43,7 +49,8 @@ public final class PostgresSupervisor implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final ServerMonitor monitor;
     private final DataPresence dataPresence;
-    private final Object statusChange = new Object();
+    private final Lock statusLock = new ReentrantLock();
+    private final Condition statusChange = statusLock.newCondition();
     private volatile NodeStatus status;
     private volatile Optional<Lsn> lastKnownLsn = Optional.empty();
     private volatile OptionalLong positionUnknownSince = OptionalLong.empty();
@@ -82,14 +89,43 @@ public final class PostgresSupervisor implements AutoCloseable {
 
     /** Waits until PostgreSQL leaves the known state or the timeout expires. */
     public void awaitStateChange(PostgresState known, Duration timeout) throws InterruptedException {
-        long deadline = nanoClock.getAsLong() + timeout.toNanos();
-        synchronized (statusChange) {
-            for (long remaining = timeout.toNanos();
-                    status.state() == known && remaining > 0;
-                    remaining = deadline - nanoClock.getAsLong()) {
-                TimeUnit.NANOSECONDS.timedWait(statusChange, remaining);
+        awaitStatus(next -> next.state() != known, timeout);
+    }
+
+    /** Waits until the status meets the condition or the timeout expires, and returns the status at that time. */
+    public NodeStatus awaitStatus(Predicate<NodeStatus> condition, Duration timeout) throws InterruptedException {
+        statusLock.lock();
+        try {
+            long remaining = timeout.toNanos();
+            while (!condition.test(status) && remaining > 0) {
+                remaining = statusChange.awaitNanos(remaining);
             }
+            return status;
+        } finally {
+            statusLock.unlock();
         }
+    }
+
+    /**
+     * Returns whether the node may soon depend on requests from the control plane to keep serving: after a pause, or as
+     * a primary whose synchronous standbys have stopped replying.
+     */
+    public boolean needsControlPlaneContact() {
+        AgentRecord record = executor.record();
+        SyncQuorum quorum = record.syncQuorum().orElse(SyncQuorum.NONE);
+        long limit =
+                Math.min(MAX_REPLY_GAP.toNanos(), timings.isolationTimeout().toNanos() / 2);
+        return pauseDetector.isRoleUnverified()
+                || (record.servesAsPrimary()
+                        && !quorum.guaranteesNothing()
+                        && lastQuorumReplyAt(quorum, status.replies())
+                                .filter(at -> nanoClock.getAsLong() - at < limit)
+                                .isEmpty());
+    }
+
+    private static Optional<Long> lastQuorumReplyAt(SyncQuorum quorum, StandbyReplies replies) {
+        return replies.lastQuorumReplyAt(
+                quorum.required(), quorum.standbys().stream().map(NodeId::value).toList());
     }
 
     /** Returns how long a primary may run without contact with the control plane or its synchronous standbys. */
@@ -111,6 +147,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     /** Observes the server once and acts on the result. Failures are retried by the next call. */
     public void reconcile() {
         pauseDetector.check();
+        long startedAt = nanoClock.getAsLong();
         AgentRecord record = executor.record();
         boolean idle = executor.isIdle();
         boolean running = engine.isRunning();
@@ -125,10 +162,7 @@ public final class PostgresSupervisor implements AutoCloseable {
                 positionUnknownSince = OptionalLong.of(nanoClock.getAsLong());
             }
             lastKnownLsn = observed.flatMap(ServerObservation::lastKnownLsn).or(() -> lastKnownLsn);
-            synchronized (statusChange) {
-                status = status(record, idle, running, observed, replies);
-                statusChange.notifyAll();
-            }
+            publish(status(startedAt, record, idle, running, observed, replies));
             repair(record, idle, running, observed);
             checkIsolation(record, idle, observed, replies);
             engine.problems().clear(TASK);
@@ -151,7 +185,18 @@ public final class PostgresSupervisor implements AutoCloseable {
         }
     }
 
+    private void publish(NodeStatus next) {
+        statusLock.lock();
+        try {
+            status = next;
+            statusChange.signalAll();
+        } finally {
+            statusLock.unlock();
+        }
+    }
+
     private NodeStatus status(
+            long startedAt,
             AgentRecord record,
             boolean idle,
             boolean running,
@@ -181,7 +226,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         if (state != status.state()) {
             log.info("PostgreSQL state changed to {} from {}", state, status.state());
         }
-        return new NodeStatus(nanoClock.getAsLong(), state, detail, observed, replies);
+        return new NodeStatus(startedAt, nanoClock.getAsLong(), state, detail, observed, replies);
     }
 
     private void repair(AgentRecord record, boolean idle, boolean running, Optional<ServerObservation> observed)
@@ -269,8 +314,7 @@ public final class PostgresSupervisor implements AutoCloseable {
             boolean quorumConfirmed,
             boolean clientsBlocked) {
         long now = nanoClock.getAsLong();
-        Optional<Long> quorumReplyAt = replies.lastQuorumReplyAt(
-                quorum.required(), quorum.standbys().stream().map(NodeId::value).toList());
+        Optional<Long> quorumReplyAt = lastQuorumReplyAt(quorum, replies);
         return new PrimaryConnectivity(
                 quorum.required(),
                 controlPlane.sinceLastContact(),

@@ -21,7 +21,7 @@ class AgentSettingsTest {
         AgentSettings settings = bind(Map.of());
 
         assertThat(settings.stateDirectory()).isEqualTo(Path.of("data/agent"));
-        assertThat(settings.interval()).isEqualTo(Duration.ofMillis(200));
+        assertThat(settings.interval()).isEqualTo(Duration.ofMillis(250));
         assertThat(settings.timings().retryInterval()).isEqualTo(Duration.ofSeconds(5));
         assertThat(settings.timings().isolationTimeout()).isEqualTo(Duration.ofSeconds(10));
         assertThat(settings.timings().confirmationTimeout()).isEqualTo(Duration.ofSeconds(2));

@@ -44,6 +44,7 @@ public enum Scope {
     /** Calls from failover-service to a PostgreSQL agent. */
     NODE_CONTROL(
             "GET /api/v1/agent/state",
+            "GET /api/v1/agent/updates",
             "POST /api/v1/agent/commands",
             "POST /api/v1/agent/checks",
             "POST /api/v1/agent/reload",

@@ -11,6 +11,7 @@ import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,6 +46,7 @@ import java.util.Optional;
  * @param lastRestartId the ID of the last requested restart, once a server started after it is running; otherwise empty
  * @param exposure information about writes that other nodes may lack
  */
+@RecordBuilder
 public record AgentReport(
         String instance,
         long sequence,
@@ -72,7 +74,8 @@ public record AgentReport(
         Optional<String> lastRestartId,
         Optional<NodeParameters> parameters,
         List<String> slots,
-        DataLossExposure exposure) {
+        DataLossExposure exposure)
+        implements AgentReportBuilder.With {
 
     public AgentReport {
         promotable = requireNonNullElse(promotable, Promotable.NO);

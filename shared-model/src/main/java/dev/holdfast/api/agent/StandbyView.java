@@ -1,6 +1,7 @@
 package dev.holdfast.api.agent;
 
 import dev.holdfast.model.postgres.Lsn;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param syncState {@code async}, {@code potential}, {@code sync} or {@code quorum}
  * @param millisSinceLastReply the time since the last reply, on the monotonic clock of the primary's agent
  */
+@RecordBuilder
 public record StandbyView(
         String name,
         String state,
@@ -19,4 +21,5 @@ public record StandbyView(
         Optional<Lsn> written,
         Optional<Lsn> flushed,
         Optional<Lsn> replayed,
-        long millisSinceLastReply) {}
+        long millisSinceLastReply)
+        implements StandbyViewBuilder.With {}

@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -223,6 +225,24 @@ public final class DataDirectory {
     public boolean areClientsBlocked() throws PostgresException {
         return runFileOperation(
                 "read pg_hba.conf", () -> HbaBlock.blocksClients(readBytewise(configuration.resolve("pg_hba.conf"))));
+    }
+
+    /** Returns the modification times of the main configuration files, which are empty for a missing file. */
+    public List<Optional<FileTime>> configurationTimes() throws PostgresException {
+        return runFileOperation("read the times of the configuration files", () -> {
+            List<Optional<FileTime>> times = new ArrayList<>();
+            for (Path file : List.of(
+                    configuration.resolve("postgresql.conf"),
+                    managedSettingsFile(),
+                    path.resolve(SettingOverrides.FILE))) {
+                try {
+                    times.add(Optional.of(Files.getLastModifiedTime(file)));
+                } catch (NoSuchFileException e) {
+                    times.add(Optional.empty());
+                }
+            }
+            return times;
+        });
     }
 
     /** Copies the user's configuration files from another data directory of this node. */

@@ -27,6 +27,9 @@ public final class HbaBlock {
 
     /** Returns whether the file rejects all connections except those of the agents. */
     public static boolean blocksClients(String file) {
+        if (!file.contains(REJECT_HOSTS)) {
+            return false; // Saves splitting the file for each check of the server.
+        }
         List<String> lines = file.lines().toList();
         return lines.contains(BEGIN)
                 && lines.subList(lines.indexOf(BEGIN), Math.max(lines.indexOf(BEGIN), lines.indexOf(END)))

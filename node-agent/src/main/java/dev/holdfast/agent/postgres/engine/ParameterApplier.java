@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -234,7 +235,7 @@ final class ParameterApplier {
         if (observed.isEmpty()) {
             return new NodeParameters(stored.digest(), stored.rejected(), List.of(), Map.of(), List.of(), List.of());
         }
-        long interval = stored.desired().isEmpty() ? 0 : local.poller().now() / OVERRIDE_INTERVAL.toNanos();
+        String interval = stored.desired().isEmpty() ? "" : overrideInterval();
         String key = observed.get().startedAt() + " " + stored.digest() + " " + stored.rejected() + " " + interval;
         CachedStatus current = cached.orElse(null);
         if (current == null || !current.key().equals(key)) {
@@ -243,6 +244,14 @@ final class ParameterApplier {
             cached = Optional.of(current);
         }
         return current.status();
+    }
+
+    /** Identifies the interval in which one search for overrides suffices. */
+    private String overrideInterval() {
+        OptionalLong quiet = local.activity().quietPeriod();
+        return quiet.isPresent()
+                ? "quiet " + quiet.getAsLong()
+                : "at " + local.poller().now() / OVERRIDE_INTERVAL.toNanos();
     }
 
     private static NodeParameters queryStatus(Connection connection, StoredParameters stored, Set<String> managedNames)

@@ -70,6 +70,9 @@ public final class PostgresEngine {
     /** The timeout for state queries, which the caller repeats soon. */
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(1);
 
+    /** How long a new connection to the server counts as proof that it accepts them (ADR 15). */
+    public static final Duration PING_INTERVAL = Duration.ofSeconds(1);
+
     private final EngineSettings settings;
     private final PostgresBinaries binaries;
     private final InstantSource clock;
@@ -389,6 +392,7 @@ public final class PostgresEngine {
     /** Discards what {@link #auditServer} found, because the server has stopped. For the same thread. */
     public void resetAudit() {
         prerequisites.reset();
+        local.activity().reset();
     }
 
     /** Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}. */
@@ -547,8 +551,17 @@ public final class PostgresEngine {
 
     /** Observes the server with a short timeout. Also fails if the server does not accept new connections. */
     public ServerObservation observeQuickly() throws PostgresException {
-        local.pingCached(QUICK_TIMEOUT);
+        ping(PING_INTERVAL);
         return local.observe(QUICK_TIMEOUT);
+    }
+
+    /**
+     * Checks that the server accepts new connections, unless it did within {@code maxAge}.
+     *
+     * @throws PostgresException if it does not
+     */
+    public void ping(Duration maxAge) throws PostgresException {
+        local.pingCached(QUICK_TIMEOUT, maxAge);
     }
 
     /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */

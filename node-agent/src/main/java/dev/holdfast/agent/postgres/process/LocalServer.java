@@ -58,6 +58,7 @@ public final class LocalServer {
     private final DeclaredParameters parameters;
     private final UnusableDataMarker unusableData;
     private final AsyncStandbySlots asyncStandbySlots;
+    private final ActivityTracker activity = new ActivityTracker();
     private volatile String endKnownForStart = "";
     private volatile Optional<WrittenSettings> lastWritten = Optional.empty();
     private volatile Optional<String> slotWalLimit = Optional.empty();
@@ -118,6 +119,10 @@ public final class LocalServer {
 
     public AsyncStandbySlots asyncStandbySlots() {
         return asyncStandbySlots;
+    }
+
+    public ActivityTracker activity() {
+        return activity;
     }
 
     public WalDirectory walDirectory() {
@@ -304,9 +309,9 @@ public final class LocalServer {
         postmasterProbe.ping(timeout);
     }
 
-    /** Like {@link #ping}, but reuses a recent success. */
-    public void pingCached(Duration timeout) throws PostgresException {
-        postmasterProbe.pingCached(timeout);
+    /** Like {@link #ping}, but reuses a success of at most {@code maxAge}. */
+    public void pingCached(Duration timeout, Duration maxAge) throws PostgresException {
+        postmasterProbe.pingCached(timeout, maxAge);
     }
 
     public ServerObservation observe() throws PostgresException {

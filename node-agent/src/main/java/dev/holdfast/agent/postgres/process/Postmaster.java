@@ -5,6 +5,7 @@ import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.process.ProcessExit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public final class Postmaster {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Bounds one wait for an exit, in case the PID was reused just before it. */
+    private static final Duration EXIT_WAIT = Duration.ofSeconds(10);
 
     /** How long the exit notification is awaited, because a switchover needs it promptly. Polling follows. */
     private static final Duration EXIT_NOTIFICATION_WAIT = Duration.ofMillis(500);
@@ -141,12 +145,14 @@ public final class Postmaster {
         return found;
     }
 
-    /** Polls for the exit, which is cheap, because the operating system reports it only for child processes. */
+    /** Waits for the exit of a server that this agent did not start. Polls where Linux does not report it. */
     private void watchForExit(ProcessHandle process) {
-        Thread.ofVirtual().name("end-of-" + process.pid()).start(() -> {
+        Thread.ofPlatform().daemon().name("end-of-" + process.pid()).start(() -> {
             try {
                 while (PostgresProcesses.isAlive(process)) {
-                    poller.sleep(POLL_INTERVAL);
+                    if (!ProcessExit.await(process.pid(), EXIT_WAIT)) {
+                        poller.sleep(POLL_INTERVAL);
+                    }
                 }
                 onExit.run();
             } catch (InterruptedException e) {

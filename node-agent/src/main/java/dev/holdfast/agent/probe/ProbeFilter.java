@@ -12,28 +12,56 @@ import dev.holdfast.agent.supervision.PostgresSupervisor;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import io.swagger.v3.oas.annotations.Hidden;
+import dev.holdfast.platform.web.ProblemWriter;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestMethod;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Serves role probes on the paths that load balancers already use for PostgreSQL clusters. Responds with 200 if the
- * probe passes, and with 503 otherwise.
+ * probe passes, and with 503 otherwise. Load balancers have no tokens and probe often, so this filter responds before
+ * authentication, tracing and Spring MVC, which cost several times as much as the probe.
  */
-@RestController
-@Hidden
-class ProbeController {
+final class ProbeFilter implements Filter {
+
+    private static final Set<String> PATHS = Set.of(
+            "/",
+            "/primary",
+            "/master",
+            "/leader",
+            "/read-write",
+            "/standby-leader",
+            "/standby_leader",
+            "/replica",
+            "/read-only",
+            "/read-only-sync",
+            "/read-only-quorum",
+            "/sync",
+            "/synchronous",
+            "/quorum",
+            "/async",
+            "/asynchronous",
+            "/health",
+            "/liveness",
+            "/readiness");
+
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     /** An older status means that the supervisor's check hangs. */
     private static final Duration MAX_STATUS_AGE = Duration.ofSeconds(5);
@@ -51,15 +79,19 @@ class ProbeController {
     private final PrimaryLease lease;
     private final LongSupplier nanoClock;
     private final Poller.Sleeper sleeper;
+    private final JsonMapper mapper;
+    private final ProblemWriter problems;
 
-    ProbeController(
+    ProbeFilter(
             PostgresSupervisor supervisor,
             CommandExecutor executor,
             PauseDetector pauseDetector,
             SyncStateCache syncStateCache,
             PrimaryLease lease,
             LongSupplier nanoClock,
-            Poller.Sleeper sleeper) {
+            Poller.Sleeper sleeper,
+            JsonMapper mapper,
+            ProblemWriter problems) {
         this.supervisor = supervisor;
         this.executor = executor;
         this.pauseDetector = pauseDetector;
@@ -67,44 +99,48 @@ class ProbeController {
         this.lease = lease;
         this.nanoClock = nanoClock;
         this.sleeper = sleeper;
+        this.mapper = mapper;
+        this.problems = problems;
     }
 
     /** The response body. Load balancers use only the status code. */
     record ProbeBody(String state, String role, Optional<Long> timeline, Optional<Long> lagBytes) {}
 
-    @RequestMapping(
-            path = {
-                "/",
-                "/primary",
-                "/master",
-                "/leader",
-                "/read-write",
-                "/standby-leader",
-                "/standby_leader",
-                "/replica",
-                "/read-only",
-                "/read-only-sync",
-                "/read-only-quorum",
-                "/sync",
-                "/synchronous",
-                "/quorum",
-                "/async",
-                "/asynchronous",
-                "/health",
-                "/liveness",
-                "/readiness"
-            },
-            method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.OPTIONS},
-            produces = MediaType.APPLICATION_JSON_VALUE)
-    ResponseEntity<ProbeBody> probe(
-            HttpServletRequest request,
-            @RequestParam(required = false) Optional<String> lag,
-            @RequestParam(required = false) Optional<String> wait)
-            throws InterruptedException {
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        if (!(request instanceof HttpServletRequest http
+                && PATHS.contains(http.getRequestURI())
+                && METHODS.contains(http.getMethod()))) {
+            chain.doFilter(request, response);
+            return;
+        }
+        try {
+            write(probe(http), MediaType.APPLICATION_JSON_VALUE, (HttpServletResponse) response);
+        } catch (ProblemException e) {
+            write(problems.toResponse(e), MediaType.APPLICATION_PROBLEM_JSON_VALUE, (HttpServletResponse) response);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ServletException("Interrupted while waiting for the probe to pass", e);
+        }
+    }
+
+    private void write(ResponseEntity<?> entity, String contentType, HttpServletResponse response) throws IOException {
+        byte[] body = mapper.writeValueAsBytes(entity.getBody());
+        response.setStatus(entity.getStatusCode().value());
+        response.setContentType(contentType);
+        response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
+    }
+
+    private ResponseEntity<ProbeBody> probe(HttpServletRequest request) throws InterruptedException {
+        Optional<String> lag = Optional.ofNullable(request.getParameter("lag"));
+        Optional<String> wait = Optional.ofNullable(request.getParameter("wait"));
         RoleProbe probe = probe(request.getRequestURI());
-        Optional<Long> maximumLag = lag.map(ProbeController::parseLag);
+        Optional<Long> maximumLag = lag.map(ProbeFilter::parseLag);
         long deadline = nanoClock.getAsLong()
-                + wait.map(ProbeController::parseWait).orElse(Duration.ZERO).toNanos();
+                + wait.map(ProbeFilter::parseWait).orElse(Duration.ZERO).toNanos();
         ResponseEntity<ProbeBody> response = evaluate(probe, maximumLag);
         while (response.getStatusCode() != HttpStatus.OK && nanoClock.getAsLong() - deadline < 0) {
             sleeper.sleep(POLL_INTERVAL);

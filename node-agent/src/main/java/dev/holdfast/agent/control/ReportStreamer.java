@@ -1,0 +1,96 @@
+package dev.holdfast.agent.control;
+
+import dev.holdfast.agent.supervision.NodeStatus;
+import dev.holdfast.agent.supervision.PostgresSupervisor;
+import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.agent.AgentStreamApi;
+import dev.holdfast.api.agent.ReportUpdate;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes the streams of {@link AgentStreamApi}. Updates follow the supervisor's checks, and so share them. Thread-safe. */
+final class ReportStreamer implements ApplicationListener<ContextClosedEvent> {
+
+    /** An update may be this part of the interval early or late, if that lets it use a check of the supervisor. */
+    private static final int TOLERANCE_DIVISOR = 5;
+
+    private final ReportBuilder reports;
+    private final PostgresSupervisor supervisor;
+    private final ObjectWriter writer;
+    private final LongSupplier nanoClock;
+    private volatile boolean shuttingDown;
+
+    ReportStreamer(ReportBuilder reports, PostgresSupervisor supervisor, JsonMapper mapper, LongSupplier nanoClock) {
+        this.reports = reports;
+        this.supervisor = supervisor;
+        this.writer = mapper.writerFor(ReportUpdate.class).without(SerializationFeature.INDENT_OUTPUT);
+        this.nanoClock = nanoClock;
+    }
+
+    /**
+     * Writes updates until the stream must end. A write does not prove that anyone reads it, so only the request counts
+     * as contact with the control plane, and the stream ends when the supervisor needs more.
+     *
+     * @throws IOException if the caller has closed the connection
+     */
+    void stream(Duration interval, OutputStream output) throws IOException, InterruptedException {
+        // Each timed wait of a virtual thread, such as that of the request, wakes several threads of its scheduler.
+        try (ExecutorService thread = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().name("report-stream").daemon().factory())) {
+            thread.submit(() -> {
+                        writeUpdates(interval, output);
+                        return null;
+                    })
+                    .get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException closed) {
+                throw closed;
+            }
+            throw new IllegalStateException("Cannot stream reports", e);
+        }
+    }
+
+    private void writeUpdates(Duration interval, OutputStream output) throws IOException, InterruptedException {
+        long tolerance = interval.toNanos() / TOLERANCE_DIVISOR;
+        long end = nanoClock.getAsLong() + AgentStreamApi.MAX_DURATION.toNanos();
+        NodeStatus seen = supervisor.status();
+        AgentReport report = reports.build();
+        write(ReportUpdate.of(report), output);
+        long due = nanoClock.getAsLong() + interval.toNanos();
+        while (!shuttingDown && nanoClock.getAsLong() - end < 0 && !supervisor.needsControlPlaneContact()) {
+            NodeStatus before = seen;
+            seen = supervisor.awaitStatus(
+                    next -> next.observedAt() != before.observedAt(),
+                    Duration.ofNanos(due + tolerance - nanoClock.getAsLong()));
+            boolean checked = seen.observedAt() != before.observedAt();
+            if (!checked || seen.state() != before.state() || nanoClock.getAsLong() - (due - tolerance) >= 0) {
+                ReportUpdate update = checked ? reports.update(report, seen) : ReportUpdate.of(reports.build());
+                write(update, output);
+                report = update.report().orElse(report);
+                due = nanoClock.getAsLong() + interval.toNanos();
+            }
+        }
+    }
+
+    private void write(ReportUpdate update, OutputStream output) throws IOException {
+        output.write(writer.writeValueAsBytes(update));
+        output.write('\n');
+        output.flush();
+    }
+
+    /** Ends the streams, for which the web server's graceful shutdown would otherwise wait. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        shuttingDown = true;
+    }
+}
