@@ -7,14 +7,20 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReportUpdate;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.client.Credentials;
+import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
 import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
 import java.io.ByteArrayInputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
 /** Tests that the updates of a stream have the ages and deadlines of polls. Both ends read the same clock. */
@@ -180,6 +188,37 @@ class ReportStreamTest {
             other.track(Map.of(NODE, new Endpoint("127.0.0.1", 9401)), 1);
 
             assertThat(opened.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    /** Closing the response must not drain it, because a frozen agent never ends its stream. */
+    @Test
+    void interruptCancelsReadOfRealConnection() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            AgentStreamApi api = new HttpClients(RestClient.builder(), Duration.ofSeconds(30), Credentials.NONE)
+                    .agentClient(
+                            AgentStreamApi.class,
+                            new Endpoint("127.0.0.1", server.getLocalPort()),
+                            Duration.ofHours(1));
+            ReportStream stream = ReportStream.of(api, HoldfastJson.jsonMapper());
+            Semaphore received = new Semaphore(0);
+            FutureTask<Boolean> reading =
+                    new FutureTask<>(() -> stream.read(Optional.empty(), INTERVAL, _ -> received.release()), true);
+            Thread reader = Thread.startVirtualThread(reading);
+            try (Socket frozen = server.accept()) {
+                String line = "{\"sequence\":7,\"uptime\":\"3s\"}\n";
+                frozen.getOutputStream()
+                        .write(
+                                ("HTTP/1.1 200 OK\r\nContent-Type: application/x-ndjson\r\nTransfer-Encoding: chunked\r\n\r\n"
+                                                + Integer.toHexString(line.length()) + "\r\n" + line + "\r\n")
+                                        .getBytes(StandardCharsets.UTF_8));
+                assertThat(received.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+
+                reader.interrupt();
+
+                assertThatThrownBy(() -> reading.get(30, TimeUnit.SECONDS))
+                        .hasCauseInstanceOf(ResourceAccessException.class);
+            }
         }
     }
 
