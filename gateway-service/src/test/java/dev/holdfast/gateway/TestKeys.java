@@ -1,11 +1,8 @@
 package dev.holdfast.gateway;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.holdfast.testing.Keytool;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Creates PKCS 12 key stores with a self-signed certificate. */
@@ -30,15 +27,6 @@ final class TestKeys {
     }
 
     private static String keytool(Path store, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString(), "-storepass", PASSWORD));
-        Process keytool = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        assertThat(keytool.waitFor()).isZero();
-        return output;
+        return Keytool.run(store, PASSWORD, List.of(arguments));
     }
 }

@@ -1,7 +1,6 @@
 package dev.holdfast.health.probe;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.holdfast.testing.Keytool;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -32,25 +31,10 @@ record TestKeys(KeyManagerFactory keys, X509Certificate certificate) {
 
     private static TestKeys generate(Path directory, List<String> extraArguments) throws Exception {
         Path file = directory.resolve("keys.p12");
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-alias",
-                ALIAS,
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=somebody-else",
-                "-validity",
-                "90",
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                file.toString(),
-                "-storepass",
-                PASSWORD));
-        command.addAll(extraArguments);
-        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+        List<String> arguments = new ArrayList<>(List.of(
+                "-genkeypair", "-alias", ALIAS, "-keyalg", "EC", "-dname", "CN=somebody-else", "-validity", "90"));
+        arguments.addAll(extraArguments);
+        Keytool.run(file, PASSWORD, arguments);
         KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, PASSWORD.toCharArray());

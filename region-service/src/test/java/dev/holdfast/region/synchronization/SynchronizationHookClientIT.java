@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.testing.Keytool;
 import dev.holdfast.testing.MutualTlsServer;
 import dev.holdfast.testing.TestCertificate;
 import dev.holdfast.tls.ClientBundles;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -58,27 +60,10 @@ class SynchronizationHookClientIT {
     }
 
     private static KeyStore keys(Path file) throws Exception {
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-alias",
-                        "node",
-                        "-keyalg",
-                        "EC",
-                        "-dname",
-                        "CN=node",
-                        "-ext",
-                        "san=dns:shop.internal",
-                        "-storetype",
-                        "PKCS12",
-                        "-keystore",
-                        file.toString(),
-                        "-storepass",
-                        PASSWORD)
-                .inheritIO()
-                .start();
-        assertThat(keytool.waitFor()).isZero();
+        Keytool.run(
+                file,
+                PASSWORD,
+                List.of("-genkeypair -alias node -keyalg EC -dname CN=node -ext san=dns:shop.internal".split(" ")));
         return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
     }
 

@@ -1,9 +1,6 @@
 package dev.holdfast.testing;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -33,16 +30,10 @@ public record TestCertificate(String certificate, String privateKey) {
         Path directory = Files.createTempDirectory("holdfast-certificate");
         Path store = directory.resolve("keys.p12");
         try {
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                    "-keystore",
-                    store.toString()));
-            command.addAll(List.of("-genkeypair -keyalg EC -groupname secp256r1 -alias key -validity 90".split(" ")));
-            command.addAll(List.of("-storepass", PASSWORD, "-dname", "CN=" + commonName, "-ext", "san=" + names));
-            Process keytool =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(keytool.waitFor()).as(output).isZero();
+            List<String> arguments = new ArrayList<>(
+                    List.of("-genkeypair -keyalg EC -groupname secp256r1 -alias key -validity 90".split(" ")));
+            arguments.addAll(List.of("-dname", "CN=" + commonName, "-ext", "san=" + names));
+            Keytool.run(store, PASSWORD, arguments);
             KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
             return new TestCertificate(
                     pem("CERTIFICATE", keys.getCertificate("key").getEncoded()),

@@ -141,7 +141,8 @@ public final class TestIssuer implements AutoCloseable {
     private static KeyPair newKey() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
+            // Without C2, a key of 2048 bits takes about a second to generate.
+            generator.initialize(1024);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
