@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
@@ -54,6 +56,15 @@ public final class ControlPlaneFixture implements AutoCloseable {
      * @param settings additional configuration, each as {@code --name=value}
      */
     public static ControlPlaneFixture start(ClusterStateStore store, NodeActivity activity, String... settings) {
+        return start(store, activity, _ -> {}, settings);
+    }
+
+    /** Starts the control plane, whose context the initializer can change. */
+    public static ControlPlaneFixture start(
+            ClusterStateStore store,
+            NodeActivity activity,
+            ApplicationContextInitializer<ConfigurableApplicationContext> initializer,
+            String... settings) {
         Path directory = temporaryDirectory();
         List<String> args = new ArrayList<>(List.of(
                 "--holdfast.gateway.control-port=0",
@@ -81,10 +92,15 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 .run(all);
         ConfigurableApplicationContext plane = new SpringApplicationBuilder(ControlPlane.class)
                 .parent(shared)
+                .initializers(initializer)
                 .web(WebApplicationType.REACTIVE)
                 .properties("spring.config.name=control-plane")
                 .run(all);
         return new ControlPlaneFixture(shared, plane, feed, directory);
+    }
+
+    public void publish(ApplicationEvent event) {
+        plane.publishEvent(event);
     }
 
     public URI address() {

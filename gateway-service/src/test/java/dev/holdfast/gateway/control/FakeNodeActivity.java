@@ -24,6 +24,10 @@ public final class FakeNodeActivity implements NodeActivity {
         views.put(id, new GatewayNodeView(id, tableRevision(), true, takesTraffic, outstanding, ejectedUntil));
     }
 
+    public void reset() {
+        views.clear();
+    }
+
     @Override
     public Revision tableRevision() {
         return new Revision(7);

@@ -3,12 +3,15 @@ package dev.holdfast.gateway.control.apiproxy;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.ReplicaSelector;
 import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import dev.holdfast.gateway.tls.InternalClients;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.gateway.config.HttpClientCustomizer;
 import org.springframework.cloud.gateway.route.Route;
@@ -26,8 +29,13 @@ public class ApiProxyConfiguration {
     @Bean
     RouteLocator apiProxyRoutes(
             ServiceDirectory services, ApiProxySettings settings, ControlPlaneShutdownSignal shutdown) {
+        return routes(services::addresses, settings, shutdown.signal());
+    }
+
+    static RouteLocator routes(
+            Function<ServiceId, Supplier<List<URI>>> addresses, ApiProxySettings settings, Mono<Void> shutdown) {
         List<Route> routes = Arrays.stream(UpstreamService.values())
-                .map(upstream -> buildRoute(upstream, services, settings, shutdown.signal()))
+                .map(upstream -> buildRoute(upstream, addresses.apply(upstream.serviceId()), settings, shutdown))
                 .toList();
         return () -> Flux.fromIterable(routes);
     }
@@ -39,7 +47,7 @@ public class ApiProxyConfiguration {
     }
 
     private static Route buildRoute(
-            UpstreamService upstream, ServiceDirectory services, ApiProxySettings settings, Mono<Void> shutdown) {
+            UpstreamService upstream, Supplier<List<URI>> addresses, ApiProxySettings settings, Mono<Void> shutdown) {
         ReplicaSelector<URI> replicaSelector = new ReplicaSelector<>(settings.avoidFailedFor(), System::nanoTime);
         // The URI is a placeholder, which the replica filter replaces with a real address.
         return Route.async()
@@ -54,11 +62,7 @@ public class ApiProxyConfiguration {
                 })
                 .filter(new RequestLimitsFilter(upstream, settings, shutdown))
                 .filter(new ReplicaRetryFilter(
-                        upstream,
-                        services.addresses(upstream.serviceId()),
-                        replicaSelector,
-                        settings.perTryTimeout(),
-                        System::nanoTime))
+                        upstream, addresses, replicaSelector, settings.perTryTimeout(), System::nanoTime))
                 .build();
     }
 }

@@ -17,13 +17,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
+import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -31,11 +38,34 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.reactive.server.WebTestClient.ResponseSpec;
 import org.springframework.web.reactive.function.BodyInserters;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 class ApiProxyTest {
 
+    private static volatile RouteLocator routes = Flux::empty;
+    private static ControlPlaneFixture sharedPlane;
+
     private final List<AutoCloseable> opened = new ArrayList<>();
+
+    @BeforeAll
+    static void startSharedPlane() {
+        BeanPostProcessor replaceRoutes = new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                return name.equals("apiProxyRoutes") ? (RouteLocator) () -> routes.getRoutes() : bean;
+            }
+        };
+        sharedPlane = ControlPlaneFixture.start(
+                new InMemoryClusterStateStore(InstantSource.system()),
+                new FakeNodeActivity(),
+                context -> context.getBeanFactory().addBeanPostProcessor(replaceRoutes));
+    }
+
+    @AfterAll
+    static void stopSharedPlane() {
+        sharedPlane.close();
+    }
 
     @AfterEach
     void closeAll() throws Exception {
@@ -59,16 +89,15 @@ class ApiProxyTest {
         return upstream;
     }
 
-    private WebTestClient gateway(String service, List<URI> replicas, String... settings) {
-        String addresses = replicas.stream().map(URI::toString).collect(Collectors.joining(","));
-        List<String> all = new ArrayList<>(Arrays.asList(settings));
-        all.add("--holdfast.services." + service + "=" + addresses);
-        ControlPlaneFixture plane = ControlPlaneFixture.start(
-                new InMemoryClusterStateStore(InstantSource.system()),
-                new FakeNodeActivity(),
-                all.toArray(String[]::new));
-        opened.add(plane);
-        return plane.clientWithScope("admin");
+    /** Gives the shared control plane new routes to these replicas, and returns a client of it. */
+    private static WebTestClient gateway(String service, List<URI> replicas, String... settings) {
+        ApiProxySettings bound = new Binder(Objects.requireNonNull(
+                        ConfigurationPropertySource.from(new SimpleCommandLinePropertySource(settings))))
+                .bindOrCreate("holdfast.gateway.api-proxy", ApiProxySettings.class);
+        routes = ApiProxyConfiguration.routes(
+                id -> () -> id.name().equalsIgnoreCase(service) ? replicas : List.of(), bound, Mono.never());
+        sharedPlane.publish(new RefreshRoutesEvent(routes));
+        return sharedPlane.clientWithScope("admin");
     }
 
     private static String getBody(WebTestClient client, String path) {

@@ -77,6 +77,21 @@ final class StatusFixtures {
         });
     }
 
+    static void deleteAll(ClusterStateStore store) {
+        store.change(change -> {
+            change.record(
+                    JournalEntry.of(EventType.REGION_DELETED, "test", "deleted").about(EU));
+            for (Cluster cluster : change.clusters()) {
+                change.record(JournalEntry.of(EventType.CLUSTER_DELETED, "test", "deleted")
+                        .about(cluster.id()));
+                change.delete(cluster.id());
+            }
+            change.delete(EU);
+            change.deleteGlobalPause();
+            return true;
+        });
+    }
+
     /** Declares the cluster orders with primary pg-1 and standby pg-2, in the same region. */
     static void declareOrders(ClusterStateStore store) {
         NodeId primary = new NodeId("pg-1");

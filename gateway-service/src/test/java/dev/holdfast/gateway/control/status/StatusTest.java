@@ -14,7 +14,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.MediaType;
@@ -24,24 +26,46 @@ import reactor.test.StepVerifier;
 
 class StatusTest {
 
-    private volatile Duration clockOffset = Duration.ZERO;
-    private final InMemoryClusterStateStore store =
-            new InMemoryClusterStateStore(() -> InstantSource.system().instant().plus(clockOffset));
-    private final FakeNodeActivity activity = new FakeNodeActivity();
-    private ControlPlaneFixture plane;
-    private WebTestClient client;
+    private static volatile Duration clockOffset;
+    private static InMemoryClusterStateStore store;
+    private static FakeNodeActivity activity;
+    private static ControlPlaneFixture plane;
+    private static WebTestClient client;
 
-    @BeforeEach
-    void start() {
-        StatusFixtures.declare(store);
+    /** Set by a test that leaves the control plane or its store in a state that deleting the test data cannot undo. */
+    private boolean needsRestart;
+
+    @BeforeAll
+    static void start() {
+        clockOffset = Duration.ZERO;
+        store = new InMemoryClusterStateStore(
+                () -> InstantSource.system().instant().plus(clockOffset));
+        activity = new FakeNodeActivity();
         plane = ControlPlaneFixture.start(store, activity);
         client = plane.clientWithScope("read");
-        await().until(() -> !status().contains("\"clusters\":[]"));
+    }
+
+    @AfterAll
+    static void stop() {
+        plane.close();
+    }
+
+    @BeforeEach
+    void declare() {
+        StatusFixtures.declare(store);
+        await().pollDelay(Duration.ZERO).until(() -> !status().contains("\"clusters\":[]"));
     }
 
     @AfterEach
-    void stop() {
-        plane.close();
+    void reset() {
+        if (needsRestart) {
+            stop();
+            start();
+        } else {
+            activity.reset();
+            StatusFixtures.deleteAll(store);
+            await().pollDelay(Duration.ZERO).until(() -> status().contains("\"clusters\":[]"));
+        }
     }
 
     private String status() {
@@ -70,6 +94,7 @@ class StatusTest {
 
     @Test
     void showsStatusWhileStoreIsUnreachable() {
+        needsRestart = true;
         activity.setNodeState("node-2", true, 3, Optional.of(Instant.parse("2026-01-01T11:00:00Z")));
         StatusFixtures.setAdminState(store, "node-3", AdminState.DRAINING);
         activity.setNodeState("node-3", false, 1, Optional.empty());
@@ -123,6 +148,7 @@ class StatusTest {
 
     @Test
     void healthIsUnknownWhileNoObserverRuns() {
+        needsRestart = true;
         activity.setNodeState("node-1", true, 0, Optional.empty());
         store.heartbeat(new ObserverId("health-1"), "eu/a", 1);
         clockOffset = Duration.ofMinutes(1);
@@ -285,6 +311,7 @@ class StatusTest {
 
     @Test
     void completesStreamsOnShutdown() {
+        needsRestart = true;
         StepVerifier.create(stream())
                 .expectNextCount(1)
                 .then(plane::close)
