@@ -12,11 +12,6 @@
   <name>Holdfast simulation tests</name>
   <description>The deciders that run in production, under seeded faults in simulated time</description>
 
-  <properties>
-    <!-- The simulations run long enough to benefit from C2. -->
-    <tests.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -102,4 +97,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>system</id>
+      <properties>
+        <!-- With all their seeds, the simulations run long enough to benefit from C2. -->
+        <tests.jit/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

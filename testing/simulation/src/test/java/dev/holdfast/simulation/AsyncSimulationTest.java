@@ -17,7 +17,7 @@ class AsyncSimulationTest {
     private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", DEFAULT_SEEDS);
     private static final long FIRST_SEED = Long.getLong("holdfast.simulation.from", 1);
 
-    private static final int PARTITION_SEEDS = 100;
+    private static final long PARTITION_SEEDS = Math.min(SEEDS, 100);
 
     @Test
     @Tag("sampled")
@@ -40,6 +40,7 @@ class AsyncSimulationTest {
 
     /** The maximum lag bounds only the known lag; see docs/adr/0024. */
     @Test
+    @Tag("sampled")
     void partitionedPrimaryStopsAtLeaseExpiryAndDataLossIsReported() {
         long maximumLag = 10;
         for (long seed = 1; seed <= PARTITION_SEEDS; seed++) {

@@ -29,10 +29,10 @@ class FailoverSimulationTest {
     private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", DEFAULT_SEEDS);
     private static final long FIRST_SEED = Long.getLong("holdfast.simulation.from", 1);
 
-    private static final int SCENARIO_SEEDS = 200;
+    private static final long SCENARIO_SEEDS = Math.min(SEEDS, 200);
 
     /** Each seed runs once for every controller step. */
-    private static final int CONTROLLER_CRASH_SEEDS = 20;
+    private static final long CONTROLLER_CRASH_SEEDS = Math.ceilDiv(SCENARIO_SEEDS, 10);
 
     private static final SimulationOptions QUORUM = new SimulationOptions(
             FailoverSafetyRules.DEFAULT,
@@ -94,8 +94,9 @@ class FailoverSimulationTest {
 
     /** One-way latency is up to 200 ms, which equals the observers' check timeout. */
     @Test
+    @Tag("sampled")
     void keepsServingPrimaryDespiteSlowObserverNetwork() {
-        int falseVerdicts = 0;
+        long falseVerdicts = 0;
         for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
             SimulationWorld world = new SimulationWorld(seed, SimulationOptions.DEFAULT, false);
             falseVerdicts += world.runWithLatency(200, 30_000);
@@ -108,6 +109,7 @@ class FailoverSimulationTest {
 
     /** During recovery the primary passes health checks, and its agent reports only that it is starting. */
     @Test
+    @Tag("sampled")
     void replacesPrimaryDuringLongCrashRecovery() {
         for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
             SimulationWorld world = new SimulationWorld(seed, SimulationOptions.DEFAULT, false);
@@ -119,6 +121,7 @@ class FailoverSimulationTest {
 
     /** Both standbys detach at about the same time, so the one that is not the target may have slightly more WAL. */
     @Test
+    @Tag("sampled")
     void promotesRequestedTargetEvenIfAnotherStandbyIsAhead() {
         for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
             SimulationWorld world = new SimulationWorld(seed, QUORUM, true);
@@ -137,6 +140,7 @@ class FailoverSimulationTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {300, 3000})
+    @Tag("sampled")
     void candidateCatchesUpFromIneligibleStandby(long partitionMillis) {
         for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
             SimulationWorld world = new SimulationWorld(seed, QUORUM, false);
@@ -149,6 +153,7 @@ class FailoverSimulationTest {
 
     /** Uses the default lease, plus the tick in which another replica detects that it has expired. */
     @Test
+    @Tag("sampled")
     void completesFailoverWithinFourSecondsOfControllerCrash() {
         long lease = 2200;
         for (long seed = 1; seed <= CONTROLLER_CRASH_SEEDS; seed++) {

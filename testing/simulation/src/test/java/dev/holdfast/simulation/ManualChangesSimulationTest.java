@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,9 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Changes that void the assumptions of quorum fencing, at random times and with random durations. The invariants permit the
  * loss of an acknowledged write only if the failover reports a possible loss.
  */
+@Tag("sampled")
 class ManualChangesSimulationTest {
 
-    private static final int SEEDS = 100;
+    private static final long SEEDS = Math.min(Long.getLong("holdfast.simulation.seeds", 100), 100);
 
     private static final SimulationOptions QUORUM = new SimulationOptions(
             FailoverSafetyRules.DEFAULT,
