@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
@@ -54,6 +55,9 @@ final class AgentUnderTest implements AutoCloseable {
     final Path directory;
     private final Path binDir;
     private final Map<String, String> settings = new HashMap<>();
+    /** Creating a client costs more than a call, and tests poll. */
+    private final Map<Class<?>, Object> clients = new ConcurrentHashMap<>();
+
     private @Nullable ConfigurableApplicationContext context;
 
     AgentUnderTest(String node, Path directory, Path binDir) throws IOException {
@@ -105,6 +109,7 @@ final class AgentUnderTest implements AutoCloseable {
         all.putAll(settings);
         List<String> arguments = new ArrayList<>();
         all.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+        clients.clear();
         context = SpringApplication.run(NodeAgentApplication.class, arguments.toArray(String[]::new));
         return this;
     }
@@ -126,6 +131,10 @@ final class AgentUnderTest implements AutoCloseable {
     }
 
     <T> T client(Class<T> api) {
+        return api.cast(clients.computeIfAbsent(api, this::newClient));
+    }
+
+    private Object newClient(Class<?> api) {
         RestClient client = RestClient.builder()
                 .baseUrl(url())
                 .defaultHeader("Authorization", "Bearer " + TOKEN)
@@ -224,6 +233,7 @@ final class AgentUnderTest implements AutoCloseable {
     void stopAgent() {
         requireContext().close();
         context = null;
+        clients.clear();
     }
 
     @Override

@@ -75,6 +75,7 @@ class BackupFaultsOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void verificationNamesFaultsInBaseBackups() throws Exception {
         verificationNamesFaults("");
     }
@@ -176,6 +177,7 @@ class BackupFaultsOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void retentionKeepsVerifiedBaseBackupAndSnapshot() throws Exception {
         retentionKeepsVerifiedBackupAndSnapshot("");
     }
@@ -215,6 +217,7 @@ class BackupFaultsOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void keepsWalWhileDirectoryIsUnavailable() throws Exception {
         BackupLocation location = location();
         try (BackupNode node = start("", location)) {

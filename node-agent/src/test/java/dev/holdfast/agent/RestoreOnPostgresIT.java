@@ -102,6 +102,7 @@ class RestoreOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void restoresInPlaceToEachKindOfTarget() throws Exception {
         restoreInPlace("");
     }
