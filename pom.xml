@@ -75,7 +75,8 @@
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
     <!-- Test JVMs are short-lived and share few cores, so C2 and a concurrent collector cost more than they save. -->
-    <tests.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jit>
+    <!-- Much of their code runs only while a context starts, so the thresholds of C1 are five times the defaults. -->
+    <tests.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000</tests.jit>
     <!-- Verifying the bytecode of thousands of library classes in every test JVM adds only startup time. -->
     <tests.jvm>${tests.jit} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</tests.jvm>
     <!-- Set by the coverage profile. -->
@@ -317,6 +318,14 @@
               </path>
             </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <proc>none</proc>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
