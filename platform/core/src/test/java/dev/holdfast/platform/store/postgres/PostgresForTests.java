@@ -97,8 +97,11 @@ public final class PostgresForTests {
 
         @SuppressWarnings("resource") // Testcontainers removes the container when the JVM exits.
         private static Server container() {
-            PostgreSQLContainer container =
-                    new PostgreSQLContainer(IMAGE).withUsername(USER).withPassword(PASSWORD);
+            PostgreSQLContainer container = new PostgreSQLContainer(IMAGE)
+                    .withUsername(USER)
+                    .withPassword(PASSWORD)
+                    // As on the embedded server. Spring keeps the contexts of earlier classes and their pools open.
+                    .withCommand("postgres", "-c", "fsync=off", "-c", "max_connections=300");
             container.start();
             return new Server(container.getHost(), container.getMappedPort(PostgreSQLContainer.POSTGRESQL_PORT));
         }
