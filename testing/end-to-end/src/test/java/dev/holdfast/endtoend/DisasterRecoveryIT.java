@@ -47,7 +47,7 @@ class DisasterRecoveryIT {
 
     @BeforeAll
     void start(@TempDir(factory = InMemoryTempDirFactory.class) Path directory) throws Exception {
-        quickstart = RunningQuickstart.start(directory.resolve("data"), RunningQuickstart.freePorts(), "--no-caches");
+        quickstart = RunningQuickstart.start(directory.resolve("data"), RunningQuickstart.freePorts());
         quickstart.stopProcess("ledger");
         control = quickstart.control();
         database = quickstart.databaseControl();

@@ -56,7 +56,7 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
         try {
             Path directory = InMemoryTempDirFactory.create("holdfast end to end");
             RunningQuickstart quickstart =
-                    RunningQuickstart.start(directory, RunningQuickstart.freePorts(), "--no-database", "--no-caches");
+                    RunningQuickstart.start(directory, RunningQuickstart.freePorts(), "--no-database");
             for (int request = 0; request < WARM_UP_REQUESTS; request++) {
                 Http.get(quickstart.gateway());
             }
