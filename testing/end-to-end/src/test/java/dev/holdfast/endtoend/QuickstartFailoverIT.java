@@ -3,6 +3,8 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -31,9 +33,12 @@ class QuickstartFailoverIT {
     }
 
     @Test
-    void killingAnHttpNodeFailsNoRequest() throws Exception {
+    void killingAnHttpNodeFailsNoRequestAndActivatesASpare() throws Exception {
         ControlApi control = quickstart.control();
+        long before = control.latestRevision();
+        declareClusterWithSpare();
         awaitBothNodesInRotation();
+        awaitOnlyInRotation("reserve-1", "reserve-2");
         for (int request = 0; request < WARM_UP_REQUESTS; request++) {
             Http.get(quickstart.gateway());
         }
@@ -50,10 +55,35 @@ class QuickstartFailoverIT {
                             .equals("UNHEALTHY"));
             awaitResponses(load, "node-2");
             assertThat(load.stop().errors()).isEmpty();
+            awaitOnlyInRotation("reserve-2", "reserve-1");
         } finally {
             quickstart.startProcess("node-1");
         }
         awaitBothNodesInRotation();
+        awaitOnlyInRotation("reserve-1", "reserve-2");
+        assertThat(control.eventsAfter(before, "SPARE_.*"))
+                .extracting(event -> event.path("type").asString())
+                .containsSubsequence("SPARE_ACTIVATED", "SPARE_RELEASED");
+        control.deleteConfirmed("/api/v1/clusters/reserve");
+    }
+
+    /** Declares an N+1 cluster on the processes of the sample cluster, with node-2 as the spare. */
+    private void declareClusterWithSpare() throws Exception {
+        quickstart.control().put("/api/v1/clusters/reserve", """
+                {"routes": [{"host": "reserve.example.com"}], "spares": {"stabilization": "0s"},
+                 "check": {"path": "/health", "interval": "500ms", "timeout": "300ms"},
+                 "nodes": [{"id": "reserve-1", "region": "local", "zone": "a", "address": "%s"},
+                           {"id": "reserve-2", "region": "local", "zone": "b", "address": "%s", "spare": true}]}""".formatted(
+                        URI.create(quickstart.node("node-1")).getAuthority(),
+                        URI.create(quickstart.node("node-2")).getAuthority()));
+    }
+
+    private void awaitOnlyInRotation(String serving, String idle) {
+        ControlApi control = quickstart.control();
+        await(serving + " is in rotation instead of " + idle)
+                .atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class) // The gateway may not know the cluster yet.
+                .until(() -> control.isInRotation(serving) && !control.isInRotation(idle));
     }
 
     @Test
