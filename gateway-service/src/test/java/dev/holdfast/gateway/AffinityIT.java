@@ -4,31 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.traffic.HashKey;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that consistent hashing routes the requests of one client to one node. */
 class AffinityIT {
 
+    @RegisterExtension
+    static final SharedGateway SHARED = new SharedGateway();
+
     private final List<TestNode> nodes =
             List.of(new TestNode("node-1"), new TestNode("node-2"), new TestNode("node-3"));
-    private TestGateway gateway;
-
-    @BeforeEach
-    void start(@TempDir Path directory) {
-        gateway = TestGateway.start(directory);
-    }
+    private final TestGateway gateway = SHARED.get();
 
     @AfterEach
     void stop() {
-        gateway.close();
         nodes.forEach(TestNode::close);
     }
 

@@ -66,6 +66,7 @@ class ForwardingIT {
     }
 
     @Test
+    @Tag("system")
     void allGetsSucceedWhenNodeCrashesAndRestarts() {
         try (LoadGenerator load = new LoadGenerator(gateway, 16)) {
             load.awaitResponses(300);

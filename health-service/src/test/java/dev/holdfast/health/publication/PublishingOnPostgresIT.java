@@ -6,7 +6,9 @@ import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
+@Tag("system")
 class PublishingOnPostgresIT extends PublishingContract {
 
     private PostgresStoreFixture postgres;
