@@ -123,6 +123,31 @@ class ShutdownOnPostgresIT {
         }
     }
 
+    @Test
+    void reportsFinalPositionOnceStandbyHasItAlthoughPostmasterRemains() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = withLongStopTimeout(binDir)
+                        .with("holdfast.agent.postgres.archive-command", "true")
+                        .start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            ProcessHandle postmaster = ProcessHandle.of(a.postmaster()).orElseThrow();
+            AgentUnderTest.signal("STOP", a.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'archiver'"));
+
+            CompletableFuture<Boolean> stopped = CompletableFuture.supplyAsync(
+                    () -> stopsCleanly(a, 2), task -> Thread.ofPlatform().start(task));
+            AgentReport fenced =
+                    Awaitility.await().atMost(TIMEOUT).until(a::report, now -> now.state() == PostgresState.FENCED);
+
+            assertThat(postmaster.isAlive()).isTrue();
+            assertThat(fenced.stoppedCleanly()).isTrue();
+            assertThat(b.report().position()).isPresent().isEqualTo(fenced.position());
+            assertThat(stopped.get()).isTrue();
+            assertThat(a.report().position()).isEqualTo(fenced.position());
+        }
+    }
+
     /** With async durability, no other node has the most recent acknowledged commits. */
     @Test
     void leasedPrimaryWaitsForSlowStandbyToReceiveAllWal() throws Exception {

@@ -279,7 +279,7 @@ final class ReportBuilder {
 
     /** Reports a fenced server without waiting for the supervisor's next check, because a switchover waits for it. */
     private PostgresState postgresState(AgentRecord record, NodeStatus status) {
-        return record.fenced().isPresent() && !engine.hasProcesses() ? PostgresState.FENCED : status.state();
+        return record.fenced().isPresent() && engine.hasStopped() ? PostgresState.FENCED : status.state();
     }
 
     private static boolean isDown(PostgresState state) {
@@ -317,7 +317,9 @@ final class ReportBuilder {
     }
 
     private Optional<ServerObservation> observeServer() {
-        return engine.isRunning() ? bestEffort("server", () -> Optional.of(engine.observeQuickly())) : Optional.empty();
+        return !engine.localServer().isExiting() && engine.isRunning()
+                ? bestEffort("server", () -> Optional.of(engine.observeQuickly()))
+                : Optional.empty();
     }
 
     /** Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. */

@@ -150,7 +150,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         long startedAt = nanoClock.getAsLong();
         AgentRecord record = executor.record();
         boolean idle = executor.isIdle();
-        boolean running = engine.isRunning();
+        boolean running = !engine.localServer().isExiting() && engine.isRunning();
         try {
             Optional<ServerObservation> observed = running ? observe() : Optional.empty();
             StandbyReplies replies = observed.map(
@@ -206,15 +206,15 @@ public final class PostgresSupervisor implements AutoCloseable {
         PostgresState state;
         Optional<String> detail = Optional.empty();
         boolean absent = dataPresence.check(record.assignment().isPresent(), idle);
-        if (running) {
+        if (record.fenced().isPresent() && engine.hasStopped()) {
+            state = PostgresState.FENCED;
+            detail = record.fenced().map(AgentRecord.Fenced::reason);
+        } else if (running) {
             // A server that is up but does not respond to the agent may still be serving clients.
             boolean up = observed.isPresent() || engine.isReady();
             state = !up
                     ? PostgresState.STARTING
                     : engine.areClientsBlocked() ? PostgresState.CLOSED : PostgresState.RUNNING;
-        } else if (record.fenced().isPresent() && !engine.hasProcesses()) {
-            state = PostgresState.FENCED;
-            detail = record.fenced().map(AgentRecord.Fenced::reason);
         } else if (absent) {
             state = PostgresState.ABSENT;
         } else {

@@ -564,9 +564,14 @@ public final class PostgresEngine {
         local.pingCached(QUICK_TIMEOUT, maxAge);
     }
 
+    /** Returns whether the server can no longer serve, write or send WAL, although its processes may still be exiting. */
+    public boolean hasStopped() {
+        return local.isExiting() || !local.hasProcesses();
+    }
+
     /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */
     public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
-        if (local.isRunning() || !hasData()) {
+        if ((!local.isExiting() && local.isRunning()) || !hasData()) {
             return Optional.empty();
         }
         ControlFile control = local.dataDirectory().readControlFile();

@@ -165,6 +165,11 @@ public final class LocalServer {
         return isRunning() || !PostgresProcesses.list(settings.data()).isEmpty();
     }
 
+    /** Returns whether the agent's shutdown has written and sent all WAL, and only waits for processes to exit. */
+    public boolean isExiting() {
+        return postmaster.isExiting();
+    }
+
     /** Work that is repeated while a server does not accept queries yet. */
     @FunctionalInterface
     public interface StartupTask {

@@ -47,6 +47,9 @@ public final class Postmaster {
     /** The operating system reports the exit only of child processes. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
+    /** Applies at the start of a fast shutdown, whose end clients are waiting for. */
+    private static final Duration SHUTDOWN_POLL_INTERVAL = Duration.ofMillis(4);
+
     /**
      * The time that a server gets after its shutdown checkpoint to send the remaining WAL. A healthy standby has it
      * much sooner. If the candidate does not, it fetches the WAL from the other standbys.
@@ -81,8 +84,9 @@ public final class Postmaster {
     private final Runnable onExit;
     private final PidFile pidFile;
     private final AtomicReference<@Nullable ProcessHandle> cachedProcess = new AtomicReference<>();
+    private volatile boolean exiting;
 
-    /** Calls {@code onExit} on an arbitrary thread when the postmaster exits. */
+    /** Calls {@code onExit} on an arbitrary thread when the postmaster exits or {@linkplain #isExiting is about to}. */
     Postmaster(EngineSettings settings, Poller poller, Runnable onExit) {
         this.settings = settings;
         this.poller = poller;
@@ -167,6 +171,23 @@ public final class Postmaster {
      * @param senders empty if they are unknown, in which case every sender is treated as that of a standby
      */
     void stop(ShutdownMode mode, Optional<PhysicalSenders> senders) throws PostgresException, InterruptedException {
+        try {
+            stopProcesses(mode, senders);
+        } finally {
+            exiting = false;
+        }
+    }
+
+    /**
+     * Returns whether {@link #stop} only waits for processes to exit. The shutdown checkpoint is written, no session
+     * remains, and each standby has received all WAL or was disconnected.
+     */
+    boolean isExiting() {
+        return exiting;
+    }
+
+    private void stopProcesses(ShutdownMode mode, Optional<PhysicalSenders> senders)
+            throws PostgresException, InterruptedException {
         Optional<ProcessHandle> process = process();
         if (process.isPresent()) {
             if (mode != ShutdownMode.IMMEDIATE && tryFastShutdown(process.get(), mode, senders)) {
@@ -209,6 +230,12 @@ public final class Postmaster {
             if (checkpointWrittenAt.isEmpty() && now - startedAt >= LOGICAL_SENDER_TIMEOUT.toNanos()) {
                 senders.ifPresent(this::terminateLogicalSenders);
             }
+            if (!exiting
+                    && checkpointWrittenAt.isPresent()
+                    && senders.filter(this::haveExited).isPresent()) {
+                exiting = true;
+                onExit.run();
+            }
             boolean onlyWaiting = checkpointWrittenAt.isPresent()
                     && now - checkpointWrittenAt.getAsLong() >= FINAL_WAL_TIMEOUT.toNanos()
                     && !(mode == ShutdownMode.FAST_AWAIT_STANDBYS && hasStandbySender(senders));
@@ -219,9 +246,16 @@ public final class Postmaster {
                         onlyWaiting ? "the shutdown checkpoint is already written" : "the fast shutdown timed out");
                 return false;
             }
-            awaitExit(postmaster, POLL_INTERVAL);
+            boolean isLate = now - startedAt >= EXIT_NOTIFICATION_WAIT.toNanos();
+            awaitExit(postmaster, isLate ? POLL_INTERVAL : SHUTDOWN_POLL_INTERVAL);
         }
         return awaitAllExited(IMMEDIATE_TIMEOUT);
+    }
+
+    private boolean haveExited(PhysicalSenders senders) {
+        return senders.all().stream()
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .noneMatch(PostgresProcesses::isAlive);
     }
 
     /** Uses signals, because a stopping server accepts no queries. The consumers resume from their slots. */
@@ -298,7 +332,7 @@ public final class Postmaster {
         long startedAt = poller.now();
         while (PostgresProcesses.isAlive(process) && poller.now() - startedAt < timeout.toNanos()) {
             try {
-                exit.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                exit.get(Math.min(timeout.toMillis(), POLL_INTERVAL.toMillis()), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 log.trace("Postmaster {} is still running", process.pid());
             } catch (ExecutionException e) {
