@@ -42,6 +42,14 @@ class CpuShortageIT {
         try (CpuLimit limit = CpuLimit.of(CORES);
                 RunningQuickstart quickstart = RunningQuickstart.startIn(limit, directory, START_TIMEOUT)) {
             DatabaseControl database = quickstart.databaseControl();
+            // The first rollout restarts the standbys, and a switchover needs one that runs.
+            await("the parameters are rolled out")
+                    .atMost(TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(5))
+                    .until(() -> !quickstart
+                            .control()
+                            .eventsAfter(0, "PARAMETERS_ROLLED_OUT")
+                            .isEmpty());
             database.awaitHealthy(TIMEOUT);
             WriteTraffic.Result result;
             String first = database.primaryNode();

@@ -61,6 +61,9 @@ public final class FailoverCommands {
     /** By default, an agent that hangs delays a rejection by 4 s, which is less than region-service waits. */
     private static final int MAX_QUERIES = 8;
 
+    /** The response must precede the API proxy's timeout, however slow the queries are. */
+    private static final Duration QUERY_PERIOD = Duration.ofSeconds(15);
+
     /** The rejections that a missing or outdated report can cause. */
     private static final Set<Rejection.Code> MISSING_REPORT_CODES =
             Set.of(Rejection.Code.PRIMARY_UNHEALTHY, Rejection.Code.TOO_FEW_STANDBYS, Rejection.Code.NO_CANDIDATE);
@@ -80,8 +83,12 @@ public final class FailoverCommands {
      * @throws ProblemException if the cluster does not exist or has no primary
      */
     public static ClusterPrimary requirePrimary(StateView view, ClusterId cluster) {
-        return requireActivePassiveCluster(view, cluster)
-                .primary()
+        return requirePrimary(requireActivePassiveCluster(view, cluster));
+    }
+
+    private static ClusterPrimary requirePrimary(ClusterSnapshot snapshot) {
+        ClusterId cluster = snapshot.cluster().id();
+        return snapshot.primary()
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.NO_PRIMARY,
                         "Cluster " + cluster + " has no primary yet; see GET /api/v1/clusters/" + cluster
@@ -135,10 +142,11 @@ public final class FailoverCommands {
      */
     <T> T submit(ClusterId cluster, RequestTemplate template, Function<Function<StateChange, Outcome>, T> transaction) {
         RequestTemplate request = template;
+        StatusResponses first = queryAgents(cluster);
         for (int queries = 1; ; queries++) {
-            StatusResponses responses = queryAgents(cluster);
+            StatusResponses responses = queries == 1 ? first : queryAgents(cluster);
             RequestTemplate attempt = request;
-            boolean canRepeat = queries < MAX_QUERIES;
+            boolean canRepeat = queries < MAX_QUERIES && agents.ageOf(first).compareTo(QUERY_PERIOD) < 0;
             try {
                 return transaction.apply(change -> applyRequest(change, cluster, responses, attempt, canRepeat));
             } catch (LateReportsException e) {
@@ -206,8 +214,8 @@ public final class FailoverCommands {
             StatusResponses responses,
             RequestTemplate template,
             boolean canRepeat) {
-        ClusterPrimary stored = requirePrimary(change, cluster);
         ClusterSnapshot snapshot = requireActivePassiveCluster(change, cluster);
+        ClusterPrimary stored = requirePrimary(snapshot);
         long epoch = template.epoch().orElse(stored.record().fencingToken().epoch());
         OperatorRequest request = template.factory().apply(epoch);
         request.promotionTarget().ifPresent(target -> requireMember(snapshot, target));

@@ -42,7 +42,9 @@ final class PrimaryRequestHandler {
             Optional<?> body,
             Function<StateChange, FailoverCommands.Outcome> work) {
         return writes.execute(write, body, change -> {
-            ClusterPrimary current = FailoverCommands.requirePrimary(change, cluster);
+            // Reads only the record if possible, because the agents' reports age until the work has decided.
+            ClusterPrimary current =
+                    change.primary(cluster).orElseGet(() -> FailoverCommands.requirePrimary(change, cluster));
             write.preconditions()
                     .require(
                             "the primary of " + cluster,
