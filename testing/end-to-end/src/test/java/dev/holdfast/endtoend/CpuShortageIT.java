@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -38,7 +39,7 @@ class CpuShortageIT {
     Path directory;
 
     @Test
-    void startsAcceptsManyRoutesAndReplacesItsPrimaryTwice() throws Exception {
+    void startsAcceptsManyRoutesAndReplacesItsPrimaryTwice() throws Throwable {
         try (CpuLimit limit = CpuLimit.of(CORES);
                 RunningQuickstart quickstart = RunningQuickstart.startIn(limit, directory, START_TIMEOUT)) {
             DatabaseControl database = quickstart.databaseControl();
@@ -51,27 +52,16 @@ class CpuShortageIT {
                             .eventsAfter(0, "PARAMETERS_ROLLED_OUT")
                             .isEmpty());
             database.awaitHealthy(TIMEOUT);
-            WriteTraffic.Result result;
+
             String first = database.primaryNode();
-            String second;
-            try (WriteTraffic traffic = new WriteTraffic(quickstart.database(), WRITE_INTERVAL)) {
-                traffic.start();
-                awaitWrites(traffic);
-
+            replacePrimaryUnderLoad(quickstart, () -> {
                 declareRoutes(quickstart);
-
                 database.switchover();
-                awaitRecovery(database, first, traffic);
+            });
+            String second = database.primaryNode();
+            replacePrimaryUnderLoad(
+                    quickstart, () -> quickstart.databaseNode(second).killPostmaster());
 
-                second = database.primaryNode();
-                quickstart.databaseNode(second).killPostmaster();
-                awaitRecovery(database, second, traffic);
-                result = traffic.finish();
-            }
-            System.out.println(result);
-
-            assertThat(result.lost()).isEmpty();
-            assertThat(result.splitBrain()).isEmpty();
             assertThat(failovers(quickstart.control()))
                     .containsExactly(
                             "AUTOMATIC_FAILOVER of " + second + ": COMPLETED",
@@ -108,10 +98,24 @@ class CpuShortageIT {
         }
     }
 
-    private static void awaitRecovery(DatabaseControl database, String formerPrimary, WriteTraffic traffic) {
-        database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
-        awaitWrites(traffic);
-        database.awaitHealthy(TIMEOUT);
+    /** Each replacement has its own writers, which would take the return of a former primary for a split brain. */
+    private static void replacePrimaryUnderLoad(RunningQuickstart quickstart, Executable cause) throws Throwable {
+        DatabaseControl database = quickstart.databaseControl();
+        String formerPrimary = database.primaryNode();
+        WriteTraffic.Result result;
+        try (WriteTraffic traffic = new WriteTraffic(quickstart.database(), WRITE_INTERVAL)) {
+            traffic.start();
+            awaitWrites(traffic);
+            cause.execute();
+            database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
+            awaitWrites(traffic);
+            database.awaitHealthy(TIMEOUT);
+            result = traffic.finish();
+        }
+        System.out.println("replaced " + formerPrimary + ": " + result);
+
+        assertThat(result.lost()).isEmpty();
+        assertThat(result.splitBrain()).isEmpty();
     }
 
     private static void awaitWrites(WriteTraffic traffic) {
