@@ -42,6 +42,8 @@ management:
         properties:
           # Prometheus 2.42, which Debian 12 ships, rejects the whole scrape if a timer's count has an exemplar.
           "[io.prometheus.exporter.exemplarsOnAllMetricTypes]": false
+          # Each sample schedules a task, by default every 90 ms for each meter in use. Exemplars are kept for 7 s.
+          "[io.prometheus.exemplars.sampleIntervalMilliseconds]": 5000
   observations:
     enable:
       # A span and two timers for each of a dozen filters cost more than handling most requests.
