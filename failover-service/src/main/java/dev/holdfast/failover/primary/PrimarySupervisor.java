@@ -64,6 +64,7 @@ final class PrimarySupervisor implements AutoCloseable {
     /** What this replica last read or committed, until the cache has caught up with it. */
     private Optional<StoredState> aheadOfCache = Optional.empty();
 
+    private Optional<IdleDecision> lastIdle = Optional.empty();
     private String lastWaitReason = "";
 
     /** Work that runs in the background. It delays reconciliation only where hooks are declared to do so. */
@@ -145,6 +146,11 @@ final class PrimarySupervisor implements AutoCloseable {
         ClusterPrimary stored = state.primary().get();
         hooks.reconcile(stored, input.policy(), context);
         consistency.reconcile(stored, input, context);
+        if (isAtRest(stored, input)
+                && lastIdle.filter(last -> last.covers(stored, input)).isPresent()) {
+            return true;
+        }
+        lastIdle = Optional.empty();
         PrimaryDecision decision = decide(stored, input);
         List<NodeCommand> commands = decision.commands(input.policy());
         ClusterSettings settings = snapshot.cluster().settings();
@@ -160,7 +166,11 @@ final class PrimarySupervisor implements AutoCloseable {
             return reconcile(readState(), true, snapshot, context);
         }
         updateStatus(stored, input, context);
-        return !decision.hasChanges() && commands.isEmpty() && !hasCalls && isAtRest(stored, input);
+        boolean idle = !decision.hasChanges() && commands.isEmpty() && !hasCalls && isAtRest(stored, input);
+        if (idle) {
+            lastIdle = Optional.of(new IdleDecision(stored, input));
+        }
+        return idle;
     }
 
     /** Returns the cached state, unless this replica has read or committed a newer one. */

@@ -83,6 +83,34 @@ class PrimaryReconcilerTest {
     }
 
     @Test
+    void idleDecisionCoversOnlyUnchangedEvidenceForASecond() {
+        startReplica();
+        awaitSteady();
+        ClusterPrimary stored = primary();
+        PrimaryDecisionInput input = currentInput();
+        IdleDecision idle = new IdleDecision(stored, input);
+
+        assertThat(idle.covers(stored, currentInput().withNow(input.now()))).isTrue();
+        assertThat(idle.covers(stored, input.withNow(input.now().plus(IdleDecision.MAX_AGE))))
+                .isFalse();
+        assertThat(idle.covers(stored.withVersion(stored.version().next()), input))
+                .isFalse();
+        agent(A).write(100);
+        assertThat(idle.covers(stored, currentInput().withNow(input.now()))).isFalse();
+        setVerdict(B, HealthStatus.UNHEALTHY);
+        PrimaryDecisionInput unhealthy = currentInput();
+        assertThat(new IdleDecision(stored, unhealthy).covers(stored, unhealthy))
+                .isFalse();
+    }
+
+    private PrimaryDecisionInput currentInput() {
+        var reports = new ClusterAgentClient(fakes.agentClients, System::nanoTime)
+                .toDecisionReports(commands.queryAgents(DB));
+        return store.read(
+                view -> PrimaryDecisionInput.of(view, view.clusterSnapshot(DB).orElseThrow(), reports));
+    }
+
+    @Test
     void doesNotBootstrapWhileAgentIsUnreachable() throws InterruptedException {
         agent(C).crash();
         startReplica();
