@@ -36,6 +36,9 @@ final class CpuLimit implements AutoCloseable {
                     group.resolve(V1 ? "cpu.cfs_quota_us" : "cpu.max"),
                     Long.toString(Math.round(cores * PERIOD_MICROS)),
                     StandardOpenOption.WRITE);
+            // The highest weight, so that the group receives its whole quota on a busy machine too.
+            Files.writeString(
+                    group.resolve(V1 ? "cpu.shares" : "cpu.weight"), V1 ? "262144" : "10000", StandardOpenOption.WRITE);
         } catch (IOException e) {
             Files.delete(group);
             throw e;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -35,7 +36,7 @@ class CpuShortageIT {
     /** The servers of the writers share the limit, and the quickstart's ledger writes as well. */
     private static final Duration WRITE_INTERVAL = Duration.ofMillis(200);
 
-    @TempDir(factory = InMemoryTempDirFactory.class)
+    @TempDir(factory = InMemoryTempDirFactory.class, cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     @Test
