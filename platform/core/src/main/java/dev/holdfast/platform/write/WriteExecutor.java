@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * its response is stored in the same transaction as the effect, so a crash cannot separate them.
  *
  * <p>A service that is cold or short of CPU time responds late instead of failing. The first request of each kind is
- * rehearsed without the revision lock, and a transaction that was aborted for being slow is repeated.
+ * warmed up without the revision lock, and a transaction that was aborted for being slow is repeated.
  */
 public final class WriteExecutor {
 
@@ -56,8 +56,8 @@ public final class WriteExecutor {
 
     private final LongSupplier nanoClock;
 
-    /** The classes of the effects that have been rehearsed. Each lambda expression has its own class. */
-    private final Set<Class<?>> rehearsed = ConcurrentHashMap.newKeySet();
+    /** The classes of the effects that have been warmed up. Each lambda expression has its own class. */
+    private final Set<Class<?>> warmedUp = ConcurrentHashMap.newKeySet();
 
     WriteExecutor(ClusterStateStore store, String service, JsonMapper mapper, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -114,9 +114,9 @@ public final class WriteExecutor {
         long startedAt = nanoClock.getAsLong();
         for (int attempt = 1; ; attempt++) {
             try {
-                if (!rehearsed.contains(kind)) {
-                    Rehearsal.run(store, effect);
-                    rehearsed.add(kind);
+                if (!warmedUp.contains(kind)) {
+                    ChangeWarmUp.run(store, effect);
+                    warmedUp.add(kind);
                 }
                 return runTransaction(request, effect);
             } catch (TransactionAbortedException e) {

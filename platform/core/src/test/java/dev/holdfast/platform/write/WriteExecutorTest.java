@@ -32,7 +32,7 @@ class WriteExecutorTest {
     private final List<String> steps = new ArrayList<>();
 
     @Test
-    void rehearsesFirstRequestOfAKindWithoutTheLockUpToItsFirstWrite() {
+    void warmsUpFirstRequestOfAKindWithoutTheLockUpToItsFirstWrite() {
         write(_ -> {});
         write(_ -> {});
 

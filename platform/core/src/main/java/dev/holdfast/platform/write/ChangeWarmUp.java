@@ -12,9 +12,9 @@ import java.util.function.Function;
  * Runs the work of a change on a snapshot, without the revision lock, and stops it at its first write. This loads and
  * initializes the classes with which the work reads, validates and decides.
  */
-final class Rehearsal {
+final class ChangeWarmUp {
 
-    private Rehearsal() {}
+    private ChangeWarmUp() {}
 
     /** Throws whatever {@code work} throws before its first write. */
     static void run(ClusterStateStore store, Function<? super StateChange, ?> work) {
