@@ -156,9 +156,9 @@ public final class PrimaryJournal {
         details.put("epoch", record.fencingToken().epoch());
         details.put("phase", record.phase().name());
         details.put("primary", record.primaryState().primary().value());
-        log.info("{}: {} ({})", cluster, text, type);
         change.record(JournalEntry.of(type, actor, text)
                 .about(cluster, record.primaryState().primary())
                 .with(details));
+        log.info("{}: {} ({})", cluster, text, type);
     }
 }
