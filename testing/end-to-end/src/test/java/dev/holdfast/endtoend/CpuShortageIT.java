@@ -54,11 +54,9 @@ class CpuShortageIT {
                             .isEmpty());
             database.awaitHealthy(TIMEOUT);
 
+            declareRoutes(quickstart);
             String first = database.primaryNode();
-            replacePrimaryUnderLoad(quickstart, () -> {
-                declareRoutes(quickstart);
-                database.switchover();
-            });
+            replacePrimaryUnderLoad(quickstart, database::switchover);
             String second = database.primaryNode();
             replacePrimaryUnderLoad(
                     quickstart, () -> quickstart.databaseNode(second).killPostmaster());
