@@ -56,6 +56,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The JVM verifies the classes that JaCoCo instruments, and some of the observer's refer to the store's interfaces. -->
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>platform-core</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>shared-model</artifactId>
