@@ -54,9 +54,6 @@ final class ReportBuilder {
     /** Standbys reply every second. One that is silent this long may be down although its connection is open. */
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(3);
 
-    /** A standby that hangs delays no failover until it is needed, and each command then checks it again. */
-    private static final Duration STANDBY_PING_INTERVAL = Duration.ofSeconds(5);
-
     /** How long a confirmation may rely on {@link Details}, which otherwise change only with the record or the server. */
     private static final Duration DETAILS_INTERVAL = Duration.ofSeconds(3);
 
@@ -121,7 +118,7 @@ final class ReportBuilder {
             return ReportUpdate.of(build());
         }
         try {
-            engine.ping(observed.get().inRecovery() ? STANDBY_PING_INTERVAL : PostgresEngine.PING_INTERVAL);
+            engine.ping();
         } catch (PostgresException e) {
             log.debug("{}", e.getMessage());
             return ReportUpdate.of(build(Optional::empty));

@@ -70,9 +70,6 @@ public final class PostgresEngine {
     /** The timeout for state queries, which the caller repeats soon. */
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(1);
 
-    /** How long a new connection to the server counts as proof that it accepts them (ADR 15). */
-    public static final Duration PING_INTERVAL = Duration.ofSeconds(1);
-
     private final EngineSettings settings;
     private final PostgresBinaries binaries;
     private final InstantSource clock;
@@ -551,17 +548,17 @@ public final class PostgresEngine {
 
     /** Observes the server with a short timeout. Also fails if the server does not accept new connections. */
     public ServerObservation observeQuickly() throws PostgresException {
-        ping(PING_INTERVAL);
+        ping();
         return local.observe(QUICK_TIMEOUT);
     }
 
     /**
-     * Checks that the server accepts new connections, unless it did within {@code maxAge}.
+     * Checks that the server accepts new connections, unless it did within the last second.
      *
      * @throws PostgresException if it does not
      */
-    public void ping(Duration maxAge) throws PostgresException {
-        local.pingCached(QUICK_TIMEOUT, maxAge);
+    public void ping() throws PostgresException {
+        local.pingCached(QUICK_TIMEOUT);
     }
 
     /** Returns whether the server can no longer serve, write or send WAL, although its processes may still be exiting. */

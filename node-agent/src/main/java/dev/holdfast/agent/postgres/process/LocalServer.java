@@ -314,9 +314,9 @@ public final class LocalServer {
         postmasterProbe.ping(timeout);
     }
 
-    /** Like {@link #ping}, but reuses a success of at most {@code maxAge}. */
-    public void pingCached(Duration timeout, Duration maxAge) throws PostgresException {
-        postmasterProbe.pingCached(timeout, maxAge);
+    /** Like {@link #ping}, but reuses a recent success. */
+    public void pingCached(Duration timeout) throws PostgresException {
+        postmasterProbe.pingCached(timeout);
     }
 
     public ServerObservation observe() throws PostgresException {

@@ -18,6 +18,9 @@ final class PostmasterProbe {
     /** The server responds to this request before authentication. */
     private static final byte[] GSSENC_REQUEST = {0, 0, 0, 8, 0x04, (byte) 0xD2, 0x16, 0x30};
 
+    /** Each ping makes the server fork, which takes milliseconds if it has a lot of memory. */
+    private static final Duration CACHE_TTL = Duration.ofSeconds(1);
+
     private final Endpoint address;
     private final LongSupplier nanoClock;
     private volatile OptionalLong lastSuccessAt = OptionalLong.empty();
@@ -27,10 +30,10 @@ final class PostmasterProbe {
         this.nanoClock = nanoClock;
     }
 
-    /** Like {@link #ping}, but reuses a recent success. Each ping makes the server fork, which takes milliseconds. */
-    void pingCached(Duration timeout, Duration maxAge) throws PostgresException {
+    /** Like {@link #ping}, but reuses a success from the last second. */
+    void pingCached(Duration timeout) throws PostgresException {
         OptionalLong last = lastSuccessAt;
-        if (last.isEmpty() || nanoClock.getAsLong() - last.getAsLong() > maxAge.toNanos()) {
+        if (last.isEmpty() || nanoClock.getAsLong() - last.getAsLong() > CACHE_TTL.toNanos()) {
             ping(timeout);
         }
     }
