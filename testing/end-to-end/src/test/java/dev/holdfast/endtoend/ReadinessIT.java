@@ -48,6 +48,13 @@ class ReadinessIT {
     void awaitHealthyCluster() throws Exception {
         installation.awaitHealthy();
         database.acknowledgeFailovers();
+        // A new quickstart is still restarting its standbys for archive_mode.
+        await().until(() -> quickstart
+                .control()
+                .get(DatabaseControl.CLUSTER + "/parameters")
+                .at("/rollout/stage")
+                .asString()
+                .equals("DONE"));
     }
 
     private List<String> standbys() throws Exception {
@@ -132,7 +139,8 @@ class ReadinessIT {
                 database.primary().path("guaranteed").path("standbys").size() == 1);
 
         declare("{\"failover\": {\"onStandbyLoss\": \"DEGRADE\"}}");
-        assertThat(readiness().path("status").asString()).isEqualTo("AT_RISK");
+        JsonNode readiness = readiness();
+        assertThat(readiness.path("status").asString()).as("%s", readiness).isEqualTo("AT_RISK");
         awaitWrite();
         quickstart.stopProcess(formerPrimary);
         database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
