@@ -21,6 +21,7 @@ import dev.holdfast.platform.store.operation.OperationState;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,11 @@ class DrPlansApiTest extends FailoverApiTestBase {
             - {id: approve, approval: {message: Really?}}
             - {id: promote, switchover: {cluster: DB}}
             """;
+
+    @BeforeEach
+    void runOperations() {
+        startControllers();
+    }
 
     private String plan() {
         return "/api/v1/dr-plans/plan-" + db;

@@ -94,6 +94,9 @@ abstract class FailoverApiTestBase {
     @Autowired
     private ClusterStateReplica replica;
 
+    @Autowired
+    private List<Controller<?>> controllers;
+
     private Controller<ClusterId> reconciler;
     ClusterId db;
 
@@ -111,6 +114,8 @@ abstract class FailoverApiTestBase {
 
     @BeforeEach
     void declareCluster() {
+        // Their writes would change the revision at any time, and tests assert that a rejected request leaves it alone.
+        controllers.forEach(Controller::stop);
         db = CLUSTERS.declare("db" + CLUSTER_COUNTER.incrementAndGet());
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         reconciler = PrimaryReconciler.controller(
@@ -119,6 +124,11 @@ abstract class FailoverApiTestBase {
                 new FailoverClients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
                 new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
                 new FailoverMetrics(registry, CLUSTERS.store));
+    }
+
+    /** Runs the other controllers in the background until the next test starts. */
+    void startControllers() {
+        controllers.forEach(Controller::start);
     }
 
     @AfterEach

@@ -219,7 +219,6 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
     }
 
     private void deleteLeftoverCopies() {
-        leftoverCopies.stop();
         leftoverCopies.runOnce();
     }
 

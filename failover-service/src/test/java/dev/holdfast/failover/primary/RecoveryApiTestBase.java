@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.test.web.servlet.ResultActions;
@@ -47,17 +46,10 @@ abstract class RecoveryApiTestBase extends FailoverApiTestBase {
 
     private Duration skippedTime = Duration.ZERO;
 
-    @BeforeEach
-    void stopControllers() {
-        List.of(operations, backupReconciler, scheduler).forEach(Controller::stop);
-    }
-
-    /** Other test classes share the clock and the controllers. */
+    /** Other test classes share the clock. */
     @AfterEach
-    void restoreControllers() {
-        stopControllers();
+    void restoreClock() {
         CLUSTERS.advanceClock(skippedTime.negated());
-        List.of(operations, backupReconciler, scheduler).forEach(Controller::start);
     }
 
     void skipTime(Duration time) {

@@ -16,11 +16,17 @@ import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.ResultActions;
 
 /** Tests PostgreSQL restarts through the API, with the operation and primary reconcilers and fake agents. */
 class ServerRestartApiTest extends FailoverApiTestBase {
+
+    @BeforeEach
+    void runOperations() {
+        startControllers();
+    }
 
     private NodeId node(String letter) {
         return FakeClusters.node(db, letter);
