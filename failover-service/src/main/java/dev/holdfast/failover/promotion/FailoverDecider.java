@@ -84,6 +84,7 @@ public final class FailoverDecider {
         }
         conditions = NodeMaintenancePlanner.applyRequest(conditions, events);
         conditions = new RollbackCheck(conditions).withRollbackRecorded();
+        conditions = new SwitchoverPreparation(conditions).withTimeoutRestarted();
         // These requests come with only the reports that they need, and may replace the node that the verdict is about.
         boolean onlyRequest = conditions
                 .snapshot()

@@ -4,8 +4,11 @@ import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +21,9 @@ import java.util.Set;
  * and standbys that the primary does not need are repointed to the candidate so that they switch timelines with it.
  */
 record SwitchoverPreparation(FailoverConditions conditions) {
+
+    /** Limits a slow preparation, in fence timeouts, because gateways hold new connections meanwhile. */
+    private static final int MAX_FENCE_TIMEOUTS = 3;
 
     List<NodeCommand> commands() {
         List<NodeId> targets = new CandidateSelector(conditions).switchoverCandidates();
@@ -47,6 +53,41 @@ record SwitchoverPreparation(FailoverConditions conditions) {
                 && selector.switchoverCandidates().isEmpty()
                 && conditions.otherNodes().stream()
                         .allMatch(node -> conditions.latestReport(node).isPresent());
+    }
+
+    /**
+     * Restarts the fence timeout if half of it has elapsed, the candidate is prepared and the primary still serves.
+     * Otherwise, a long checkpoint would have the switchover canceled just as the primary stops. A lease and the pause
+     * of a pooler end at fixed times, so they allow no extension.
+     */
+    FailoverConditions withTimeoutRestarted() {
+        return needsMoreTime()
+                ? conditions.with(
+                        conditions.record().withSince(conditions.snapshot().now()))
+                : conditions;
+    }
+
+    private boolean needsMoreTime() {
+        Duration fence = conditions.policy().timing().fence();
+        return conditions.record().phase() == FailoverPhase.FENCING
+                && conditions.isSwitchover()
+                && canPrepareCandidate()
+                && !conditions.snapshot().hasPoolers()
+                && conditions.hasPhaseLasted(fence.dividedBy(2))
+                && !hasLasted(fence.multipliedBy(MAX_FENCE_TIMEOUTS))
+                && conditions
+                        .freshReportInEpoch(conditions.primary())
+                        .filter(report -> report.isPrimary()
+                                && report.conditions().commandFailure().isEmpty())
+                        .isPresent()
+                && conditions.otherNodes().stream()
+                        .flatMap(node -> conditions.latestReport(node).stream())
+                        .anyMatch(conditions::isPrepared);
+    }
+
+    private boolean hasLasted(Duration time) {
+        Instant startedAt = conditions.record().activeFailover().orElseThrow().startedAt();
+        return !conditions.snapshot().now().isBefore(startedAt.plus(time));
     }
 
     private FencingToken fencingToken() {
@@ -139,7 +180,7 @@ record SwitchoverPreparation(FailoverConditions conditions) {
 
     /** Standbys that have not been repointed by then are repointed after the promotion. */
     private boolean isTimeToStop() {
-        return conditions.hasPhaseLasted(conditions.policy().timing().fence().dividedBy(4));
+        return hasLasted(conditions.policy().timing().fence().dividedBy(4));
     }
 
     /**

@@ -144,6 +144,49 @@ class SwitchoverPreparationTest {
         assertThat(decision.record().primaryState().primary()).isEqualTo(A);
     }
 
+    /** Lets half of the fence timeout pass while the primary serves, and returns the resulting phase. */
+    private FailoverPhase keepServing() {
+        failoverScenario.advanceClock(FailoverScenario.FENCE.dividedBy(2));
+        failoverScenario.reportPrimary(A, 1, 110, FailoverScenario.ANY_1);
+        failoverScenario.reportPrepared(C, 1, 110);
+        return failoverScenario.decide().record().phase();
+    }
+
+    @Test
+    void completesAfterCheckpointThatOutlastsFenceTimeout() {
+        prepare();
+        for (int i = 0; i < 3; i++) {
+            assertThat(keepServing()).isEqualTo(FailoverPhase.FENCING);
+        }
+        stopPrimary();
+        failoverScenario.reportPrepared(C, 1, 120);
+
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(C);
+    }
+
+    @Test
+    void blocksWritesForAtMostFenceTimeoutAfterLongCheckpoint() {
+        prepare();
+        keepServing();
+        keepServing();
+        stopPrimary();
+        failoverScenario.advanceClock(FailoverScenario.FENCE);
+
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.REPOINTING);
+        assertThat(failoverScenario.record.primaryState().primary()).isEqualTo(A);
+    }
+
+    @Test
+    void abortsIfPrimaryNeverStops() {
+        prepare();
+        for (int i = 0; i < 6; i++) {
+            assertThat(keepServing()).isEqualTo(FailoverPhase.FENCING);
+        }
+
+        assertThat(keepServing()).isNotEqualTo(FailoverPhase.FENCING);
+        assertThat(failoverScenario.record.primaryState().primary()).isEqualTo(A);
+    }
+
     @Test
     void promotesCandidateOnceItHasFinalWalRecord() {
         prepare();
