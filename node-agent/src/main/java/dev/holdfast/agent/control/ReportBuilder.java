@@ -314,9 +314,7 @@ final class ReportBuilder {
     }
 
     private Optional<ServerObservation> observeServer() {
-        return !engine.localServer().isExiting() && engine.isRunning()
-                ? bestEffort("server", () -> Optional.of(engine.observeQuickly()))
-                : Optional.empty();
+        return engine.isUp() ? bestEffort("server", () -> Optional.of(engine.observeQuickly())) : Optional.empty();
     }
 
     /** Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. */

@@ -150,7 +150,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         long startedAt = nanoClock.getAsLong();
         AgentRecord record = executor.record();
         boolean idle = executor.isIdle();
-        boolean running = !engine.localServer().isExiting() && engine.isRunning();
+        boolean running = engine.isUp();
         try {
             Optional<ServerObservation> observed = running ? observe() : Optional.empty();
             StandbyReplies replies = observed.map(

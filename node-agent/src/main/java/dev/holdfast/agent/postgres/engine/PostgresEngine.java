@@ -508,6 +508,11 @@ public final class PostgresEngine {
         return local.isRunning();
     }
 
+    /** Returns whether the postmaster runs and has not yet completed a shutdown, so that it is worth querying. */
+    public boolean isUp() {
+        return !local.isExiting() && local.isRunning();
+    }
+
     /** Returns whether {@code postmaster.pid} reports the server as ready. It may still be unresponsive. */
     public boolean isReady() {
         return local.isReady();
@@ -568,7 +573,7 @@ public final class PostgresEngine {
 
     /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */
     public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
-        if ((!local.isExiting() && local.isRunning()) || !hasData()) {
+        if (isUp() || !hasData()) {
             return Optional.empty();
         }
         ControlFile control = local.dataDirectory().readControlFile();
