@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,7 +26,6 @@ public final class ControlApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final String SNAPSHOT = "/api/v1/snapshots/control-plane";
-    private static final int MAX_RETRIES = 5;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -174,24 +172,11 @@ public final class ControlApi {
         return found;
     }
 
-    /** Sends the request, and retries a POST with the same idempotency key after a 503 response. */
     private HttpResponse<String> send(String method, String path, Optional<String> json)
-            throws IOException, InterruptedException {
-        String key = UUID.randomUUID().toString();
-        HttpResponse<String> response = send(method, path, json, key);
-
-        for (int retry = 0; retry < MAX_RETRIES && method.equals("POST") && response.statusCode() == 503; retry++) {
-            TimeUnit.SECONDS.sleep(1);
-            response = send(method, path, json, key);
-        }
-        return response;
-    }
-
-    private HttpResponse<String> send(String method, String path, Optional<String> json, String key)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = request(path)
                 .header("Accept", "application/json")
-                .header("Idempotency-Key", key)
+                .header("Idempotency-Key", UUID.randomUUID().toString())
                 .method(method, json.map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody));
         String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
         json.ifPresent(body -> request.header("Content-Type", type));

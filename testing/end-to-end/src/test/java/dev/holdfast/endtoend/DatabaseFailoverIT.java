@@ -1,10 +1,8 @@
 package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -64,15 +62,9 @@ class DatabaseFailoverIT {
         });
     }
 
-    /** Retries, because a switchover is rejected while a busy machine makes the primary slow to respond. */
     @Test
     void switchoverLosesNoWrites() throws Exception {
-        runWithFault(
-                "switchover",
-                primary -> await("the switchover starts")
-                        .atMost(RECOVERY_TIMEOUT)
-                        .ignoreExceptionsInstanceOf(IOException.class)
-                        .untilAsserted(database::switchover));
+        runWithFault("switchover", _ -> database.switchover());
     }
 
     /** Injects the fault under write load, waits for a new primary and a healthy cluster, and checks every row. */
