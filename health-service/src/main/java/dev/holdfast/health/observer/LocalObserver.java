@@ -159,7 +159,7 @@ public final class LocalObserver implements SmartLifecycle {
 
     /** Sends the first heartbeat and returns this observer's stored state. */
     static RestoredState restoreState(ObserverSettings self, ObserverContext context) {
-        context.store().change(change -> RestoredState.withdrawOutdated(self.id(), change));
+        RestoredState.withdrawOutdated(self.id(), context.store());
         context.registry().heartbeat(self.id(), self.location(), self.declared());
         return context.store().read(view -> RestoredState.of(self.id(), view));
     }

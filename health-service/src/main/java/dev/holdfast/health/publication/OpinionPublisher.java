@@ -48,7 +48,7 @@ public final class OpinionPublisher implements Disposable {
 
     private static final Logger log = LoggerFactory.getLogger(OpinionPublisher.class);
 
-    /** Store transactions are serialized and must be short, but thousands of nodes must not need thousands of them. */
+    /** The most nodes in one transaction. {@link TimedBatch} can end it sooner. */
     private static final int BATCH_SIZE = 50;
 
     /** Above this number of nodes, reading the whole state is cheaper than reading each node. */
@@ -107,7 +107,7 @@ public final class OpinionPublisher implements Disposable {
         this.metrics = metrics;
         this.markedIsolated = restored.isolated();
         restored.opinions().forEach(opinion -> published.put(opinion.node(), opinion));
-        this.reconciler = new VerdictReconciler(self, store, voters);
+        this.reconciler = new VerdictReconciler(self, store, voters, clock);
     }
 
     /** Queues the node's opinion for publication. Like the other public methods, it is thread-safe and never blocks. */
@@ -291,7 +291,7 @@ public final class OpinionPublisher implements Disposable {
         Instant requestedAt = clock.instant();
         PublishResult result = store.change(change -> {
             // A node that was reassigned to other observers must not be decided by this observer's old opinion.
-            unassigned.forEach(node -> change.withdrawOpinion(self, node));
+            change.withdrawOpinions(self, unassigned);
             return recordOpinions(change, unpublished, requestedAt);
         });
         unassigned.forEach(published::remove);
@@ -299,6 +299,7 @@ public final class OpinionPublisher implements Disposable {
             published.put(local.node(), local);
             metrics.recordPublication(Duration.between(local.opinion().since(), clock.instant()));
         });
+        result.remaining().forEach(local -> changed.add(local.node()));
         result.delayed().forEach(opinions::retract);
         result.verdicts().forEach(this::logAndCountVerdict);
     }
@@ -315,7 +316,7 @@ public final class OpinionPublisher implements Disposable {
         List<NodeHealth> verdicts = new ArrayList<>();
         // A poorly reachable store may delay a transaction instead of failing it.
         boolean isLate = delayed || requestedAt.plus(MAX_STORE_DELAY).isBefore(clock.instant());
-        for (LocalOpinion local : unpublished) {
+        List<LocalOpinion> remaining = TimedBatch.process(unpublished, clock, local -> {
             // Skip an opinion on a node that was deleted or has moved. The topology feed will report the change, and a
             // moved node is then evaluated again at its new address.
             Optional<Node> node = change.node(local.node())
@@ -327,8 +328,8 @@ public final class OpinionPublisher implements Disposable {
                 recorded.add(local);
                 VerdictRecorder.decideAndRecord(change, observers, node.get()).ifPresent(verdicts::add);
             }
-        }
-        return new PublishResult(recorded, tooLate, verdicts);
+        });
+        return new PublishResult(recorded, tooLate, remaining, verdicts);
     }
 
     /** Returns whether the opinion is DOWN because of a possible network failure and is not yet in the store. */
@@ -339,8 +340,12 @@ public final class OpinionPublisher implements Disposable {
                         .noneMatch(known -> known.observer().equals(self) && known.opinion() == Opinion.DOWN);
     }
 
-    /** The result of one transaction, including the opinions that were too delayed to publish. */
-    private record PublishResult(List<LocalOpinion> opinions, List<LocalOpinion> delayed, List<NodeHealth> verdicts) {}
+    /** The result of one transaction, including the opinions that were too delayed or did not fit into it. */
+    private record PublishResult(
+            List<LocalOpinion> opinions,
+            List<LocalOpinion> delayed,
+            List<LocalOpinion> remaining,
+            List<NodeHealth> verdicts) {}
 
     /** Includes the connection count, because a store that was replaced can have the same revision. */
     private record StoreVersion(long connectionCount, Revision revision) {}
@@ -396,7 +401,7 @@ public final class OpinionPublisher implements Disposable {
                     .forEach(changed::add);
             publishChanged();
         }
-        reconciler.execute(plan, BATCH_SIZE).forEach(this::logAndCountVerdict);
+        reconciler.execute(plan).forEach(this::logAndCountVerdict);
     }
 
     private void logAndCountVerdict(NodeHealth verdict) {

@@ -19,6 +19,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +49,14 @@ final class VerdictReconciler {
 
     private final ObserverId self;
     private final ClusterStateStore store;
-
     private final MissedVoters voters;
+    private final InstantSource clock;
 
-    VerdictReconciler(ObserverId self, ClusterStateStore store, MissedVoters voters) {
-        this.voters = voters;
+    VerdictReconciler(ObserverId self, ClusterStateStore store, MissedVoters voters, InstantSource clock) {
         this.self = self;
         this.store = store;
+        this.voters = voters;
+        this.clock = clock;
     }
 
     /**
@@ -141,8 +143,8 @@ final class VerdictReconciler {
                 .toList();
     }
 
-    /** Executes what still applies, with at most {@code batchSize} nodes per transaction. Returns the new verdicts. */
-    List<NodeHealth> execute(Plan plan, int batchSize) {
+    /** Executes what still applies, in short transactions. Returns the new verdicts. */
+    List<NodeHealth> execute(Plan plan) {
         if (!plan.lost().isEmpty() || !plan.expired().isEmpty()) {
             Set<ObserverId> lost = Set.copyOf(plan.lost());
             Set<ObserverId> expired = Set.copyOf(plan.expired());
@@ -158,20 +160,29 @@ final class VerdictReconciler {
             });
         }
         List<NodeHealth> verdicts = new ArrayList<>();
-        List<NodeId> outdated = plan.outdatedVerdicts();
-        for (int from = 0; from < outdated.size(); from += batchSize) {
-            List<NodeId> nodes = outdated.subList(from, Math.min(from + batchSize, outdated.size()));
-            verdicts.addAll(store.change(change -> decide(change, nodes)));
+        List<NodeId> remaining = plan.outdatedVerdicts();
+        while (!remaining.isEmpty()) {
+            List<NodeId> nodes = remaining;
+            Decided batch = store.change(change -> decide(change, nodes));
+            verdicts.addAll(batch.verdicts());
+            remaining = batch.remaining();
         }
         return verdicts;
     }
 
-    private List<NodeHealth> decide(StateChange change, List<NodeId> nodes) {
+    /** The new verdicts of one transaction, and the nodes that did not fit into it. */
+    private record Decided(List<NodeHealth> verdicts, List<NodeId> remaining) {}
+
+    private Decided decide(StateChange change, List<NodeId> nodes) {
         List<Observer> observers = voters.read(change);
-        return nodes.stream()
-                .flatMap(id -> change.node(id).stream())
-                .flatMap(node -> VerdictRecorder.decideAndRecord(change, observers, node).stream())
-                .toList();
+        List<NodeHealth> verdicts = new ArrayList<>();
+        List<NodeId> remaining = TimedBatch.process(
+                nodes,
+                clock,
+                id -> change.node(id)
+                        .flatMap(node -> VerdictRecorder.decideAndRecord(change, observers, node))
+                        .ifPresent(verdicts::add));
+        return new Decided(verdicts, remaining);
     }
 
     /** A loss is identified by the observer and its last heartbeat, and is recorded once. */

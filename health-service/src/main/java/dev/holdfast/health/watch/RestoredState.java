@@ -10,10 +10,11 @@ import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The stored state from which a starting observer resumes, so that its restart changes no verdict. */
@@ -35,26 +36,34 @@ public record RestoredState(List<LocalOpinion> opinions, boolean isolated) {
      * Withdraws the opinions of an expired observer that contradict verdicts reached without it. Otherwise, they would
      * count until its first checks complete. Call this before the observer sends a heartbeat again.
      *
-     * @return the number of withdrawn opinions
+     * <p>After the loss of a region there are thousands of them, so they are searched without the revision lock.
      */
-    public static int withdrawOutdated(ObserverId self, StateChange change) {
-        if (change.observers().stream().anyMatch(observer -> observer.id().equals(self) && observer.live())) {
-            return 0;
+    public static void withdrawOutdated(ObserverId self, ClusterStateStore store) {
+        List<NodeId> outdated = store.read(view -> findOutdated(self, view));
+        if (!outdated.isEmpty()) {
+            store.change(change -> {
+                change.withdrawOpinions(self, outdated);
+                return outdated;
+            });
         }
-        List<NodeId> outdated = change.opinionsOnSuspectNodes().stream()
-                .filter(opinion -> opinion.observer().equals(self) && contradictsVerdict(change, opinion))
-                .map(NodeOpinion::node)
-                .toList();
-        outdated.forEach(node -> change.withdrawOpinion(self, node));
-        return outdated.size();
     }
 
-    private static boolean contradictsVerdict(StateView view, NodeOpinion opinion) {
+    private static List<NodeId> findOutdated(ObserverId self, StateView view) {
+        if (view.observers().stream().anyMatch(observer -> observer.id().equals(self) && observer.live())) {
+            return List.of();
+        }
+        Map<NodeId, Optional<HealthStatus>> verdicts =
+                view.health().stream().collect(Collectors.toMap(NodeHealth::node, NodeHealth::decided));
+        return view.opinionsOnSuspectNodes().stream()
+                .filter(opinion -> opinion.observer().equals(self)
+                        && contradicts(opinion, verdicts.getOrDefault(opinion.node(), Optional.empty())))
+                .map(NodeOpinion::node)
+                .toList();
+    }
+
+    private static boolean contradicts(NodeOpinion opinion, Optional<HealthStatus> verdict) {
         HealthStatus agreeing = opinion.opinion() == Opinion.UP ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY;
-        return view.health(opinion.node())
-                .flatMap(NodeHealth::decided)
-                .filter(decided -> decided != agreeing)
-                .isPresent();
+        return verdict.filter(decided -> decided != agreeing).isPresent();
     }
 
     /** Returns this observer's opinions. They are deleted with their node, so they refer to its current address. */

@@ -39,6 +39,7 @@ import dev.holdfast.platform.store.ObserverRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,13 +61,18 @@ abstract class PublishingContract {
 
     private static final Endpoint ADDRESS = new Endpoint("10.0.0.1", 80);
 
-    private static final int NODES = 60;
+    static final int NODES = 60;
 
     private final List<Disposable> opened = new ArrayList<>();
 
     abstract ClusterStateStore store();
 
     abstract ObserverRegistry registry();
+
+    /** Returns the clock with which the publishers measure their transactions. */
+    InstantSource clock() {
+        return InstantSource.system();
+    }
 
     @AfterEach
     void close() {
@@ -90,7 +96,7 @@ abstract class PublishingContract {
                     store(),
                     tracker,
                     worker,
-                    Clock.systemUTC(),
+                    clock(),
                     new PublicationMetrics(new SimpleMeterRegistry()),
                     RestoredState.NONE);
             opened.add(publisher);
@@ -197,6 +203,17 @@ abstract class PublishingContract {
         runConcurrently(voters, voter -> voter.publisher.onNodesRedeclared(Set.of(node)));
         await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && allOpinionsAgree());
         assertThat(eventsPerNode(EventType.NODE_BECAME_HEALTHY)).containsEntry(node, 2L);
+    }
+
+    /** Leaves every node UNHEALTHY, with an UP opinion of {@code health-3}. */
+    void failNodesWithoutThirdObserver() throws Exception {
+        declare();
+        List<Voter> voters = List.of(new Voter("health-1"), new Voter("health-2"), new Voter("health-3"));
+        runConcurrently(voters, voter -> voter.recordChecks(ProbeOutcome.SUCCESS, 1));
+        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && allOpinionsAgree());
+        runConcurrently(voters.subList(0, 2), voter -> voter.recordChecks(ProbeOutcome.REFUSED, 3));
+        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.UNHEALTHY));
+        close();
     }
 
     private boolean allAre(HealthStatus status) {

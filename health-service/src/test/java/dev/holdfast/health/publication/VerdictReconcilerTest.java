@@ -19,7 +19,7 @@ class VerdictReconcilerTest {
     private Instant now = StoreFixtures.SOME_TIME;
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> now);
     private final VerdictReconciler reconciler =
-            new VerdictReconciler(new ObserverId("health-1"), store, new MissedVoters());
+            new VerdictReconciler(new ObserverId("health-1"), store, new MissedVoters(), () -> now);
 
     @Test
     void recordsObserverLossOnceAfterStoreClockMovesBackward() {
@@ -29,7 +29,7 @@ class VerdictReconcilerTest {
         VerdictReconciler.Plan plan = reconciler.plan();
         assertThat(plan.lost()).containsExactly(lost);
 
-        assertThat(reconciler.execute(plan, 1)).isEmpty();
+        assertThat(reconciler.execute(plan)).isEmpty();
 
         assertThat(reconciler.plan().lost()).isEmpty();
     }
@@ -42,7 +42,7 @@ class VerdictReconcilerTest {
         now = now.plus(Duration.ofDays(8));
         store.heartbeat(self, "here", 3);
 
-        assertThat(reconciler.execute(reconciler.plan(), 1)).isEmpty();
+        assertThat(reconciler.execute(reconciler.plan())).isEmpty();
 
         List<Observer> observers = store.read(StateView::observers);
         assertThat(observers).extracting(Observer::id).containsExactly(self);

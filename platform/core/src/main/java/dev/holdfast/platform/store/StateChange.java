@@ -111,8 +111,8 @@ public interface StateChange extends StateView {
      */
     void put(NodeOpinion opinion);
 
-    /** Deletes the observer's opinion on the node, if it exists. Needs no journal event. */
-    void withdrawOpinion(ObserverId observer, NodeId node);
+    /** Deletes the observer's opinions on the nodes, where they exist. Needs no journal event. */
+    void withdrawOpinions(ObserverId observer, Collection<NodeId> nodes);
 
     /**
      * Sets whether the observer is withholding its opinions because it considers itself isolated. Needs no journal

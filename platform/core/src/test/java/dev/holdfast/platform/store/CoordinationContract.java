@@ -49,8 +49,7 @@ abstract class CoordinationContract extends StoreContractBase {
                         opinion("observer-1", "node-2", Opinion.DOWN), opinion("observer-2", "node-2", Opinion.DOWN));
 
         change(change -> {
-            change.withdrawOpinion(new ObserverId("observer-2"), new NodeId("node-2"));
-            change.withdrawOpinion(new ObserverId("observer-2"), NODE_1);
+            change.withdrawOpinions(new ObserverId("observer-2"), List.of(new NodeId("node-2"), NODE_1));
         });
         assertThat(list(view -> view.opinions())).containsExactly(opinion("observer-1", "node-2", Opinion.DOWN));
         change(change -> change.put(opinion("observer-2", "node-2", Opinion.DOWN)));

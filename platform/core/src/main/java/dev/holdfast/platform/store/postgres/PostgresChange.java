@@ -393,11 +393,13 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public void withdrawOpinion(ObserverId observer, NodeId node) {
-        jdbc.sql("DELETE FROM opinion WHERE observer_id = :observer AND node_id = :node")
-                .param("observer", observer.value())
-                .param("node", node.value())
-                .update();
+    public void withdrawOpinions(ObserverId observer, Collection<NodeId> nodes) {
+        if (!nodes.isEmpty()) {
+            jdbc.sql("DELETE FROM opinion WHERE observer_id = :observer AND node_id = ANY(:nodes)")
+                    .param("observer", observer.value())
+                    .param("nodes", toIdArray(nodes))
+                    .update();
+        }
     }
 
     @Override

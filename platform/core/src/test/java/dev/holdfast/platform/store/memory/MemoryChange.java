@@ -340,8 +340,8 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public void withdrawOpinion(ObserverId observer, NodeId node) {
-        tables().opinions.remove(new Tables.OpinionKey(node, observer));
+    public void withdrawOpinions(ObserverId observer, Collection<NodeId> nodes) {
+        nodes.forEach(node -> tables().opinions.remove(new Tables.OpinionKey(node, observer)));
     }
 
     @Override
