@@ -221,7 +221,7 @@ public final class OperationEngine implements Reconciler<OperationId> {
             try {
                 OperationDecision<A> decision = context.commit(
                         store.read(this::decide), OperationDecision::hasChanges, this::decide, (change, next) -> {
-                            next.journal().forEach(change::record);
+                            change.recordAll(next.journal());
                             Operation stored = change.put(next.operation());
                             if (stored.state().isFinal()) {
                                 handler.onEnd(change, stored);

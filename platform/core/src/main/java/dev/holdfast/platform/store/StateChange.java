@@ -27,11 +27,17 @@ import java.util.List;
  * ({@link Revision#NONE} if nothing is stored) and throws {@link StaleVersionException} if they differ. It returns the
  * value with its new version, which is the last recorded revision. A {@code put} or {@code delete} before any
  * {@link #record} throws {@link IllegalStateException}, so that every change has a journal event.
+ *
+ * <p>Each call takes at least one round trip while all other changes wait, and a change is aborted after 3 seconds. The
+ * number of calls must therefore not grow with the number of nodes, clusters or resources: use the batch methods.
  */
 public interface StateChange extends StateView {
 
     /** Records a journal event and returns its new revision. Subsequent puts and deletes belong to that revision. */
     Revision record(JournalEntry entry);
+
+    /** Records the events in one batch, with the semantics of {@link #record}. Their revisions are consecutive. */
+    void recordAll(List<JournalEntry> entries);
 
     Region put(Region region);
 
@@ -78,13 +84,24 @@ public interface StateChange extends StateView {
      * Stores the control. Its region, and its cluster if it has one, must exist; deleting either deletes the control.
      * The journal event must name the region.
      */
-    RoutingControl put(RoutingControl control);
+    default RoutingControl put(RoutingControl control) {
+        return putRoutingControls(List.of(control)).getFirst();
+    }
+
+    /** Stores the controls in one batch, with the semantics of {@link #put(RoutingControl)}. IDs must be distinct. */
+    List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls);
 
     /** Stores the resource. Its owners must exist. */
     <T> T put(ResourceType<T> type, T resource);
 
+    /** Stores the resources in one batch, with the semantics of a single {@code put}. Their keys must be distinct. */
+    <T> List<T> putResources(ResourceType<T> type, Collection<T> resources);
+
     /** Deletes the resource with these key parts, if it exists, and the resources that it owns. */
     void delete(ResourceType<?> type, Object... key);
+
+    /** Deletes the resources in one batch, with the semantics of {@link #delete(ResourceType, Object...)}. */
+    void deleteResources(Collection<ResourceType.Id> ids);
 
     /**
      * Prepares this change to import the state of another store. The next recorded event gets a revision after

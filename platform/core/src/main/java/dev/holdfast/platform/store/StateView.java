@@ -63,6 +63,9 @@ public interface StateView {
 
     Optional<NodeHealth> health(NodeId node);
 
+    /** Returns the health of the nodes with these IDs, omitting those that have none. */
+    List<NodeHealth> health(Collection<NodeId> nodes);
+
     /** Returns the primaries of all active-passive clusters that have one. */
     List<ClusterPrimary> primaries();
 

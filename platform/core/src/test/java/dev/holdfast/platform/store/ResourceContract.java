@@ -4,14 +4,20 @@ import static dev.holdfast.model.StoreFixtures.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.journal.JournalFilter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -62,6 +68,67 @@ abstract class ResourceContract extends RoutingControlContract {
         recordAnd(change -> change.delete(ITEM, "shop", 1));
         assertThat(list(view -> view.resources(ITEM))).isEmpty();
         assertThatThrownBy(() -> put(ITEM, updated)).isInstanceOf(StaleVersionException.class);
+    }
+
+    @Test
+    void resourcesAreStoredAndDeletedInBatches() {
+        putTopology();
+        Item first = put(CLUSTER_ITEM, new Item("shop", 1));
+        Item other = put(ITEM, new Item("shop", 1));
+        List<Item> batch = List.of(new Item("shop", 1, "\"updated\" \\", first.version()), new Item("shop", 2));
+
+        recordAnd(change -> {
+            assertThat(change.resources(CLUSTER_ITEM)).containsExactly(first);
+            List<Item> stored = change.putResources(CLUSTER_ITEM, batch);
+            assertThat(stored).extracting(Item::version).containsOnly(change.revision());
+            assertThat(change.resources(CLUSTER_ITEM)).hasSize(2).isEqualTo(stored);
+            change.putResources(CHILD, List.of(new Item("shop", 1), new Item("shop", 2)));
+        });
+        assertThatThrownBy(() -> recordAnd(change -> change.putResources(CLUSTER_ITEM, batch)))
+                .isInstanceOf(StaleVersionException.class);
+        assertThatThrownBy(() -> recordAnd(change -> change.putResources(REGION_ITEM, List.of(new Item("west", 1)))))
+                .isInstanceOf(IllegalStateException.class);
+
+        recordAnd(change -> change.deleteResources(List.of(CLUSTER_ITEM.id("shop", 1), ITEM.id("shop", 2))));
+        assertThat(list(view -> view.resources(CHILD))).extracting(Item::number).containsExactly(2L);
+        assertThat(list(view -> view.resources(ITEM))).containsExactly(other);
+        recordAnd(change -> change.delete(SHOP));
+        assertThat(list(view -> view.resources(CLUSTER_ITEM))).isEmpty();
+    }
+
+    @Test
+    void eventsAreRecordedInBatches() {
+        Revision start = record(EventType.CLUSTER_DECLARED);
+        List<JournalEntry> entries = List.of(
+                entry(EventType.REGION_DECLARED),
+                JournalEntry.of(EventType.NODE_DECLARED, "NULL", "{a, \"b\"} \\")
+                        .about(new RegionId("north"))
+                        .about(SHOP, NODE_1)
+                        .with(Map.of("text", "\"c\"")));
+
+        Instant at = store.change(change -> {
+            change.recordAll(entries);
+            return change.now();
+        });
+
+        assertThat(revision()).isEqualTo(start.next().next());
+        assertThat(eventsAfter(start)).extracting(JournalEvent::entry).isEqualTo(entries);
+        assertThat(eventsAfter(start)).extracting(JournalEvent::at).containsOnly(at.truncatedTo(ChronoUnit.MICROS));
+        assertThat(list(view -> view.journal(JournalFilter.ALL, Optional.empty(), Integer.MAX_VALUE)))
+                .first()
+                .extracting(JournalEvent::entry)
+                .isEqualTo(entries.getLast());
+    }
+
+    @Test
+    void healthIsReadInBatches() {
+        putTopology();
+        recordAnd(change -> change.put(StoreFixtures.healthy(NODE_1.value())));
+
+        assertThat(list(view -> view.health(List.of(NODE_1, new NodeId("missing")))))
+                .hasSize(1)
+                .isEqualTo(list(view -> view.health()));
+        assertThat(list(view -> view.health(List.of()))).isEmpty();
     }
 
     @Test

@@ -76,5 +76,8 @@ class NodeHealthRow {
             select health from NodeHealthRow health, NodeRow node
             where node.id = health.node and node.cluster = :cluster order by health.node""")
         List<NodeHealthRow> findByCluster(String cluster);
+
+        @Query(nativeQuery = true, value = "SELECT * FROM node_health WHERE node_id = ANY(:ids) ORDER BY node_id")
+        List<NodeHealthRow> findByIds(String[] ids);
     }
 }

@@ -36,8 +36,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -99,10 +102,41 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public Revision record(JournalEntry entry) {
+        write(false, nextEvent(entry));
+        return latest;
+    }
+
+    @Override
+    public void recordAll(List<JournalEntry> entries) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        checkDeadline();
+        List<JournalRow> rows = new ArrayList<>();
+        entries.forEach(entry -> rows.add(nextEvent(entry)));
+        jdbc.sql("""
+                    INSERT INTO journal (at, revision, type, actor, region_id, cluster_id, node_id, message,
+                        evidence, trace_id)
+                    SELECT :now, * FROM unnest(CAST(:revision AS bigint[]), :type, :actor, :region, :cluster, :node,
+                        :message, CAST(:evidence AS jsonb[]), :trace)\
+                    """)
+                .param("now", now().atOffset(ZoneOffset.UTC))
+                .param("revision", column(rows, row -> Long.toString(row.revision)))
+                .param("type", column(rows, row -> row.type))
+                .param("actor", column(rows, row -> row.actor))
+                .param("region", column(rows, row -> row.region))
+                .param("cluster", column(rows, row -> row.cluster))
+                .param("node", column(rows, row -> row.node))
+                .param("message", column(rows, row -> row.message))
+                .param("evidence", column(rows, row -> row.evidence))
+                .param("trace", column(rows, row -> row.traceId))
+                .update();
+    }
+
+    private JournalRow nextEvent(JournalEntry entry) {
         latest = latest.next();
         Optional<String> traceId = Optional.ofNullable(MDC.get(TRACE_ID));
-        write(false, new JournalRow(new JournalEvent(latest, now(), traceId, entry)));
-        return latest;
+        return new JournalRow(new JournalEvent(latest, now(), traceId, entry));
     }
 
     @Override
@@ -157,7 +191,8 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public List<Node> putNodes(Collection<Node> nodes) {
-        Map<String, Revision> stored = versions(nodes.stream().map(Node::id).toList());
+        Map<String, Revision> stored = versions(jdbc.sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
+                .param("ids", column(nodes, node -> node.id().value())));
         List<NodeRow> next = new ArrayList<>();
         for (Node node : nodes) {
             requireVersion(
@@ -190,14 +225,17 @@ final class PostgresChange extends PostgresView implements StateChange {
         return next.stream().map(NodeRow::toNode).toList();
     }
 
-    private Map<String, Revision> versions(List<NodeId> nodes) {
+    private static Map<String, Revision> versions(JdbcClient.StatementSpec idsAndVersions) {
         Map<String, Revision> versions = new HashMap<>();
-        jdbc.sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
-                .param("ids", toIdArray(nodes))
-                .query((ResultSet row) -> {
-                    versions.put(row.getString("id"), new Revision(row.getLong("version")));
-                });
+        idsAndVersions.query((ResultSet row) -> {
+            versions.put(row.getString("id"), new Revision(row.getLong("version")));
+        });
         return versions;
+    }
+
+    /** Returns one value of each row as an array, which is a single bind parameter. */
+    private static <R> @Nullable String[] column(Collection<R> rows, Function<R, @Nullable String> value) {
+        return rows.stream().map(value).toArray(String[]::new);
     }
 
     @Override
@@ -277,30 +315,39 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public RoutingControl put(RoutingControl control) {
-        requireVersion("routing control " + control.id(), versionOf(control), control.version());
+    public List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls) {
+        if (controls.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Revision> stored = versions(jdbc.sql("SELECT id, version FROM routing_control"));
+        List<RoutingControl> next = new ArrayList<>();
+        for (RoutingControl control : controls) {
+            requireVersion(
+                    "routing control " + control.id(),
+                    Optional.ofNullable(stored.get(control.id().value())),
+                    control.version());
+            next.add(control.withVersion(latest));
+        }
         checkDeadline();
-        RoutingControl next = control.withVersion(latest);
         jdbc.sql("""
-                    INSERT INTO routing_control (id, region_id, cluster_id, control, version)
-                    VALUES (:id, :region, :cluster, CAST(:control AS jsonb), :version)
+                    INSERT INTO routing_control (version, id, region_id, cluster_id, control)
+                    SELECT :version, * FROM unnest(:id, :region, :cluster, CAST(:control AS jsonb[]))
                     ON CONFLICT (id) DO UPDATE SET control = excluded.control, version = excluded.version\
                     """)
-                .param("id", next.id().value())
-                .param("region", next.id().region().value())
-                .param("cluster", next.id().cluster().map(ClusterId::value).orElse(null))
-                .param("control", ColumnCodec.write(next))
-                .param("version", next.version().value())
+                .param("version", latest.value())
+                .param("id", column(next, control -> control.id().value()))
+                .param("region", column(next, control -> control.id().region().value()))
+                .param(
+                        "cluster",
+                        column(
+                                next,
+                                control -> control.id()
+                                        .cluster()
+                                        .map(ClusterId::value)
+                                        .orElse(null)))
+                .param("control", column(next, ColumnCodec::write))
                 .update();
         return next;
-    }
-
-    private Optional<Revision> versionOf(RoutingControl control) {
-        return jdbc.sql("SELECT version FROM routing_control WHERE id = :id")
-                .param("id", control.id().value())
-                .query(Long.class)
-                .optional()
-                .map(Revision::new);
     }
 
     @Override
@@ -319,6 +366,64 @@ final class PostgresChange extends PostgresView implements StateChange {
         requireRecorded();
         checkDeadline();
         tables.resources().deleteByKey(type.kind(), type.id(key).key());
+    }
+
+    @Override
+    public <T> List<T> putResources(ResourceType<T> type, Collection<T> resources) {
+        if (resources.isEmpty()) {
+            return List.of();
+        }
+        @Nullable
+        String[] keys = column(resources, resource -> type.idOf(resource).key());
+        Map<String, Revision> stored =
+                versions(jdbc.sql("SELECT key AS id, version FROM resource WHERE kind = :kind AND key = ANY(:keys)")
+                        .param("kind", type.kind())
+                        .param("keys", keys));
+        List<T> next = new ArrayList<>();
+        for (T resource : resources) {
+            ResourceType.Id id = type.idOf(resource);
+            requireVersion(
+                    id.toString(),
+                    Optional.ofNullable(stored.get(id.key())),
+                    type.version().apply(resource));
+            next.add(type.withVersion().apply(resource, latest));
+        }
+        List<ResourceRow> rows = next.stream()
+                .map(resource -> new ResourceRow(type, resource, cipher))
+                .toList();
+        checkDeadline();
+        jdbc.sql("""
+                    INSERT INTO resource (kind, version, key, cluster_id, region_id, parent_kind, parent_key, document)
+                    SELECT :kind, :version, * FROM unnest(:keys, :cluster, :region, :parentKind, :parentKey,
+                        CAST(:document AS jsonb[]))
+                    ON CONFLICT (kind, key) DO UPDATE SET cluster_id = excluded.cluster_id,
+                        region_id = excluded.region_id, parent_kind = excluded.parent_kind,
+                        parent_key = excluded.parent_key, document = excluded.document, version = excluded.version\
+                    """)
+                .param("kind", type.kind())
+                .param("version", latest.value())
+                .param("keys", keys)
+                .param("cluster", column(rows, row -> row.cluster))
+                .param("region", column(rows, row -> row.region))
+                .param("parentKind", column(rows, row -> row.parentKind))
+                .param("parentKey", column(rows, row -> row.parentKey))
+                .param("document", column(rows, row -> row.document))
+                .update();
+        tables.entities().clear();
+        return next;
+    }
+
+    @Override
+    public void deleteResources(Collection<ResourceType.Id> ids) {
+        requireRecorded();
+        checkDeadline();
+        if (!ids.isEmpty()) {
+            jdbc.sql("DELETE FROM resource WHERE (kind, key) IN (SELECT * FROM unnest(:kinds, :keys))")
+                    .param("kinds", column(ids, ResourceType.Id::kind))
+                    .param("keys", column(ids, ResourceType.Id::key))
+                    .update();
+            tables.entities().clear();
+        }
     }
 
     @Override

@@ -170,6 +170,11 @@ class PostgresView implements StateView {
     }
 
     @Override
+    public List<NodeHealth> health(Collection<NodeId> nodes) {
+        return map(tables.health().findByIds(toIdArray(nodes)), NodeHealthRow::toHealth);
+    }
+
+    @Override
     public List<ClusterPrimary> primaries() {
         return map(tables.primaries().findAllByOrderByCluster(), ClusterPrimaryRow::toPrimary);
     }

@@ -14,6 +14,10 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreRetention;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.TransactionAbortedException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.SQLNonTransientConnectionException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +28,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -38,6 +44,11 @@ public final class InMemoryClusterStateStore
         implements ClusterStateStore, Leases, ObserverRegistry, NodeHeartbeats, StoreRetention {
 
     public static final Duration OBSERVER_TTL = Duration.ofSeconds(5);
+
+    /** Half of the round trips that fit into a change, because a write takes two of them. */
+    private static final int MAX_DISTANT_CALLS = 50;
+
+    private volatile boolean distant;
 
     private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
@@ -94,8 +105,32 @@ public final class InMemoryClusterStateStore
 
     private <T> T apply(Function<? super StateChange, ? extends T> work, Tables copy) {
         try (MemoryChange change = new MemoryChange(copy, now(), OBSERVER_TTL)) {
-            return applyInTransaction(work, change);
+            return applyInTransaction(work, distant ? withCallLimit(change) : change);
         }
+    }
+
+    /** Sets whether to abort a change that would take too long with a round trip of 30 ms to the store. */
+    public void setDistant(boolean distant) {
+        this.distant = distant;
+    }
+
+    private static StateChange withCallLimit(StateChange change) {
+        AtomicInteger calls = new AtomicInteger();
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.isDefault()) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
+            }
+            if (!Set.of("now", "revision").contains(method.getName()) && calls.incrementAndGet() > MAX_DISTANT_CALLS) {
+                throw new TransactionAbortedException("the change took too long");
+            }
+            try {
+                return method.invoke(change, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (StateChange)
+                Proxy.newProxyInstance(StateChange.class.getClassLoader(), new Class<?>[] {StateChange.class}, handler);
     }
 
     private <V, T> T applyInTransaction(Function<? super V, ? extends T> function, V view) {

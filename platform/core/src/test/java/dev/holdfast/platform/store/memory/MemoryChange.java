@@ -59,6 +59,11 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
+    public void recordAll(List<JournalEntry> entries) {
+        entries.forEach(this::record);
+    }
+
+    @Override
     public Region put(Region region) {
         requireVersion("region " + region.id(), region(region.id()).map(Region::version), region.version());
         boolean zoneInUse = tables().nodes.values().stream()
@@ -78,7 +83,7 @@ final class MemoryChange extends MemoryView implements StateChange {
         require(!inUse, "region " + region + " still has nodes");
 
         tables().routingControls.keySet().removeIf(control -> control.region().equals(region));
-        deleteResources(resource -> resource.region().equals(Optional.of(region)));
+        deleteMatching(resource -> resource.region().equals(Optional.of(region)));
         tables().regions.remove(region);
     }
 
@@ -98,7 +103,7 @@ final class MemoryChange extends MemoryView implements StateChange {
         tables().spares.remove(cluster);
         tables().traffic.remove(cluster);
         tables().routingControls.keySet().removeIf(control -> control.cluster().equals(Optional.of(cluster)));
-        deleteResources(resource -> resource.cluster().equals(Optional.of(cluster)));
+        deleteMatching(resource -> resource.cluster().equals(Optional.of(cluster)));
         tables().clusters.remove(cluster);
     }
 
@@ -207,6 +212,11 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
+    public List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls) {
+        return controls.stream().map(this::put).toList();
+    }
+
+    @Override
     public RoutingControl put(RoutingControl control) {
         requireVersion(
                 "routing control " + control.id(),
@@ -239,6 +249,17 @@ final class MemoryChange extends MemoryView implements StateChange {
         requireOwners(id, stored);
         tables().resources.put(id, stored);
         return next;
+    }
+
+    @Override
+    public <T> List<T> putResources(ResourceType<T> type, Collection<T> resources) {
+        return resources.stream().map(resource -> put(type, resource)).toList();
+    }
+
+    @Override
+    public void deleteResources(Collection<ResourceType.Id> ids) {
+        requireRecorded();
+        ids.forEach(this::deleteResource);
     }
 
     @Override
@@ -276,10 +297,10 @@ final class MemoryChange extends MemoryView implements StateChange {
 
     private void deleteResource(ResourceType.Id id) {
         tables().resources.remove(id);
-        deleteResources(child -> child.parent().equals(Optional.of(id)));
+        deleteMatching(child -> child.parent().equals(Optional.of(id)));
     }
 
-    private void deleteResources(Predicate<Tables.Resource> condition) {
+    private void deleteMatching(Predicate<Tables.Resource> condition) {
         Map.copyOf(tables().resources).forEach((id, resource) -> {
             if (condition.test(resource)) {
                 deleteResource(id);

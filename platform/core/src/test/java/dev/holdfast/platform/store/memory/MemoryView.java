@@ -143,6 +143,14 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
+    public List<NodeHealth> health(Collection<NodeId> nodes) {
+        Set<NodeId> requested = Set.copyOf(nodes);
+        return health().stream()
+                .filter(health -> requested.contains(health.node()))
+                .toList();
+    }
+
+    @Override
     public List<ClusterPrimary> primaries() {
         return List.copyOf(tables().primaries.values());
     }
