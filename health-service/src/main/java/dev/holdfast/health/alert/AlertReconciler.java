@@ -1,26 +1,19 @@
 package dev.holdfast.health.alert;
 
-import dev.holdfast.api.VisibleText;
-import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.health.alert.decision.AlertDecider;
 import dev.holdfast.health.alert.decision.AlertDecision;
 import dev.holdfast.health.alert.decision.AlertState;
 import dev.holdfast.health.alert.decision.ConditionAssessor;
 import dev.holdfast.health.alert.decision.Conditions;
-import dev.holdfast.health.alert.decision.Silence;
-import dev.holdfast.health.alert.state.AlertEvent;
 import dev.holdfast.health.alert.state.AlertResources;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.health.Observer;
-import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ReplicaReports;
-import dev.holdfast.platform.store.StateChange;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -33,23 +26,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Evaluates all rules on the replica that holds the lease, and stores the alerts that fire and resolve. */
 final class AlertReconciler implements Reconciler<String> {
 
     static final Duration INTERVAL = Duration.ofSeconds(5);
-    static final Duration HISTORY = Duration.ofDays(30);
-
-    /** Limits how long one transaction holds the revision lock, for which a failover may be waiting. */
-    static final int MAX_CHANGES = 50;
-
-    private static final String ACTOR = "health-service";
-    private static final int MAX_SUMMARY_LENGTH = 1000;
-
     /** After a longer interruption, it is unknown whether a condition has held throughout. */
     private static final Duration MAX_GAP = Duration.ofSeconds(20);
 
@@ -109,7 +92,7 @@ final class AlertReconciler implements Reconciler<String> {
                 AlertDecider.decide(state, conditions, before),
                 AlertDecision::hasChanges,
                 view -> AlertDecider.decide(AlertResources.read(view), conditions, before),
-                AlertReconciler::write);
+                AlertWriter::write);
         timers = decision.timers();
         evaluatedAt = state.now();
         export(state);
@@ -120,61 +103,6 @@ final class AlertReconciler implements Reconciler<String> {
     public void release(String key) {
         evaluatedAt = Instant.EPOCH;
         gauge.register(List.of(), true);
-    }
-
-    private static void write(StateChange change, AlertDecision decision) {
-        AlertState state = AlertResources.read(change);
-        Stream.of(
-                        decision.fire().stream().<Runnable>map(alert -> () -> fire(change, alert, state)),
-                        decision.release().stream().<Runnable>map(alert -> () -> unsilence(change, alert)),
-                        decision.resolve().stream().<Runnable>map(resolution -> () -> resolve(change, resolution)),
-                        decision.endedSilences().stream().<Runnable>map(silence -> () -> expire(change, silence)))
-                .flatMap(Function.identity())
-                .limit(MAX_CHANGES)
-                .forEach(Runnable::run);
-        Instant oldest = state.now().minus(HISTORY);
-        AlertResources.resolvedAfter(change, 0, 2 * MAX_CHANGES).stream()
-                .filter(alert -> alert.resolvedAt().orElseThrow().isBefore(oldest))
-                .forEach(alert ->
-                        change.delete(AlertResources.RESOLVED, alert.version().value()));
-    }
-
-    private static void fire(StateChange change, Alert unstored, AlertState state) {
-        Revision revision = change.revision().next();
-        boolean silenced = !state.silencesOf(unstored.key()).isEmpty();
-        Alert alert = unstored.with()
-                .id(revision.value())
-                .summary(VisibleText.sanitize(unstored.summary().replaceAll("\\s+", " "), MAX_SUMMARY_LENGTH))
-                .releasedAt(silenced ? Optional.empty() : Optional.of(revision))
-                .build();
-        record(change, AlertEvent.ALERT_FIRED, alert, (silenced ? "fired, silenced: " : "fired: ") + alert.summary());
-        change.put(AlertResources.FIRING, alert);
-    }
-
-    private static void unsilence(StateChange change, Alert alert) {
-        Revision revision =
-                record(change, AlertEvent.ALERT_UNSILENCED, alert, "is no longer silenced: " + alert.summary());
-        change.put(AlertResources.FIRING, alert.withReleasedAt(Optional.of(revision)));
-    }
-
-    private static void resolve(StateChange change, AlertDecision.Resolution resolution) {
-        Alert alert = resolution.alert();
-        Revision revision =
-                record(change, AlertEvent.ALERT_RESOLVED, alert, "resolved, because " + resolution.reason() + ".");
-        change.delete(AlertResources.FIRING, alert.id());
-        Alert resolved = alert.withResolvedAt(Optional.of(change.now())).withVersion(revision);
-        change.put(AlertResources.RESOLVED, new AlertResources.ResolvedAlert(resolved, Revision.NONE));
-    }
-
-    private static void expire(StateChange change, Silence silence) {
-        change.record(JournalEntry.of(AlertEvent.SILENCE_ENDED, ACTOR, "Silence " + silence.id() + " expired.")
-                .with(Map.of("silence", silence.id())));
-        change.delete(AlertResources.SILENCE, silence.id());
-    }
-
-    private static Revision record(StateChange change, AlertEvent type, Alert alert, String predicate) {
-        String message = "Alert %d (%s) %s".formatted(alert.id(), alert.rule(), predicate);
-        return change.record(AlertResources.event(type, ACTOR, alert, message));
     }
 
     private void export(AlertState state) {

@@ -432,17 +432,40 @@ class AlertEvaluationTest {
     void limitsAlertsPerTransaction() {
         List<Node> web = world.declare("web", Collections.nCopies(200, "east"));
         fail(web.subList(0, 70), 35);
-        assertThat(world.firing()).hasSize(AlertReconciler.MAX_CHANGES);
+        assertThat(world.firing()).hasSize(AlertWriter.MAX_CHANGES);
 
         world.run(5);
         assertThat(world.firing()).hasSize(70);
     }
 
     @Test
+    void firesResolvesAndPrunesManyAlertsOnDistantStore() {
+        List<Node> web = world.declare("web", Collections.nCopies(200, "east"));
+        world.setHealth(web.subList(0, 70), HealthStatus.UNHEALTHY);
+        runOnDistantStore(45);
+        assertThat(world.firing()).hasSize(70);
+
+        world.setHealth(web, HealthStatus.HEALTHY);
+        runOnDistantStore(30);
+        assertThat(world.resolved()).hasSize(70);
+
+        world.now = world.now.plus(AlertWriter.HISTORY);
+        world.setHealth(web.subList(0, 1), HealthStatus.UNHEALTHY);
+        runOnDistantStore(45);
+        assertThat(world.resolved()).isEmpty();
+    }
+
+    private void runOnDistantStore(int seconds) {
+        world.store.setDistant(true);
+        world.run(seconds);
+        world.store.setDistant(false);
+    }
+
+    @Test
     void prunesOldHistory() {
         fail(shop.subList(0, 1), 40);
         recover(shop, 15);
-        world.now = world.now.plus(AlertReconciler.HISTORY);
+        world.now = world.now.plus(AlertWriter.HISTORY);
         fail(shop.subList(1, 2), 45);
 
         assertThat(world.firing()).hasSize(1);
