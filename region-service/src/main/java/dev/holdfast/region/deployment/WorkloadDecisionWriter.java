@@ -36,14 +36,14 @@ final class WorkloadDecisionWriter {
     String record(StateChange change) {
         JournalEntry entry = JournalEntry.of(eventType(), ACTOR, eventMessage()).with(eventDetails());
         change.record(snapshot.clusterSnapshot().isPresent() ? entry.about(snapshot.cluster()) : entry);
-        decision.deletedInstances().forEach(node -> change.delete(RegionResources.INSTANCE, node));
+        Workloads.deleteInstances(change, decision.deletedInstances());
         change.deleteNodes(decision.removedNodes());
         change.putNodes(decision.nodes());
         Workloads.putInstances(change, decision.instances());
-        decision.deletedPods()
-                .forEach(pods ->
-                        change.delete(RegionResources.POD_SET, pods.application(), pods.region(), pods.release()));
-        decision.pods().forEach(pods -> change.put(RegionResources.POD_SET, pods));
+        change.deleteResources(decision.deletedPods().stream()
+                .map(RegionResources.POD_SET::idOf)
+                .toList());
+        change.putResources(RegionResources.POD_SET, decision.pods());
         decision.deployment().ifPresent(deployment -> change.put(RegionResources.DEPLOYMENT, deployment));
         return entry.message();
     }

@@ -17,6 +17,7 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
@@ -125,9 +126,15 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
                                 view.clusterSnapshot(cluster),
                                 view.region(region),
                                 found,
-                                id -> view.node(id).isPresent())
+                                existing(view, found)::contains)
                         .filter(changes -> deletes || changes.delete().isEmpty()),
                 (change, changes) -> record(change, cluster, region, changes.orElseThrow()));
+    }
+
+    private static Set<NodeId> existing(StateView view, List<DiscoveredNode> found) {
+        return view.nodes(found.stream().map(DiscoveredNode::id).toList()).stream()
+                .map(Node::id)
+                .collect(Collectors.toSet());
     }
 
     /** Keeps pods that only the cache lists, because the next reconciliation would add them again. */

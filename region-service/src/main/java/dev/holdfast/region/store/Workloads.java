@@ -17,6 +17,7 @@ import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Scale;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,9 +96,13 @@ public final class Workloads {
                         + " is already used by instance " + user);
             }
         }
-        return instances.stream()
-                .map(instance -> change.put(RegionResources.INSTANCE, instance))
-                .toList();
+        return change.putResources(RegionResources.INSTANCE, instances);
+    }
+
+    /** Deletes the instances of these nodes, where they exist. */
+    public static void deleteInstances(StateChange change, Collection<NodeId> nodes) {
+        change.deleteResources(
+                nodes.stream().map(node -> RegionResources.INSTANCE.id(node)).toList());
     }
 
     /**

@@ -1,15 +1,19 @@
 package dev.holdfast.region.synchronization;
 
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.StateView;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Marks nodes as synchronized in the store. */
 final class SynchronizationRecorder {
@@ -28,10 +32,19 @@ final class SynchronizationRecorder {
     static List<JoiningNode> markSynchronized(StateChange change, List<JoiningNode> joining, String detail) {
         List<NodeId> ids = joining.stream().map(JoiningNode::id).toList();
         Map<JoiningNode, Node> unchanged = new LinkedHashMap<>();
+        Map<NodeId, NodeHealth> health =
+                change.health(ids).stream().collect(Collectors.toMap(NodeHealth::node, verdict -> verdict));
+        Map<ClusterId, Optional<Cluster>> clusters = new HashMap<>();
         for (Node node : change.nodes(ids)) {
-            asJoining(change, node).filter(joining::contains).ifPresent(matched -> unchanged.put(matched, node));
+            clusters.computeIfAbsent(node.cluster(), change::cluster)
+                    .flatMap(cluster ->
+                            JoiningNode.of(node, cluster.settings(), Optional.ofNullable(health.get(node.id()))))
+                    .filter(joining::contains)
+                    .ifPresent(matched -> unchanged.put(matched, node));
         }
-        unchanged.forEach((matched, node) -> change.record(synchronizedEntry(matched, node, detail)));
+        change.recordAll(unchanged.entrySet().stream()
+                .map(matched -> synchronizedEntry(matched.getKey(), matched.getValue(), detail))
+                .toList());
         if (!unchanged.isEmpty()) {
             change.putNodes(unchanged.entrySet().stream()
                     .map(matched -> matched.getValue()
@@ -51,10 +64,5 @@ final class SynchronizationRecorder {
                 .about(node.region())
                 .about(joining.cluster(), joining.id())
                 .with(details);
-    }
-
-    private static Optional<JoiningNode> asJoining(StateView view, Node node) {
-        return view.cluster(node.cluster())
-                .flatMap(cluster -> JoiningNode.of(node, cluster.settings(), view.health(node.id())));
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.api.RoutingControlsRequest;
 import dev.holdfast.api.RoutingControlsRequest.ControlUpdate;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
@@ -15,6 +16,7 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
@@ -119,10 +121,11 @@ public final class RoutingControlService {
         Violations violations = documents.validate(request);
         violations.throwIfAny();
         Map<RoutingControlId, DesiredControl> desired = new LinkedHashMap<>();
+        DeclaredIds declared = DeclaredIds.of(change);
         for (int i = 0; i < request.controls().size(); i++) {
             ControlUpdate entry = request.controls().get(i);
             String fieldPrefix = "controls[" + i + "].";
-            checkExists(change, entry.id(), fieldPrefix + "id", violations);
+            declared.checkExists(entry.id(), fieldPrefix + "id", violations);
             if (desired.put(entry.id(), new DesiredControl(entry.state(), entry.share(), fieldPrefix)) != null) {
                 violations.add(fieldPrefix + "id", "is listed more than once");
             }
@@ -130,19 +133,31 @@ public final class RoutingControlService {
         violations.throwIfAny();
         checkShares(desired).throwIfAny();
         set(change, desired, request.reason(), overrides);
-        List<RoutingControlView> views =
-                desired.keySet().stream().map(id -> readView(change, id)).toList();
+        List<RoutingControl> recorded = change.routingControls();
+        List<RoutingControlView> views = desired.keySet().stream()
+                .map(id -> RoutingControlView.of(id, find(recorded, id)))
+                .toList();
         return ResponseEntity.ok().eTag(VersionTag.of(latestVersion(change))).body(new Page<>(views, Optional.empty()));
     }
 
-    /** Adds a violation if the region or cluster of the control does not exist. */
-    static void checkExists(StateView view, RoutingControlId id, String field, Violations violations) {
-        if (view.region(id.region()).isEmpty()) {
-            violations.add(field, "region " + id.region() + " is not declared");
+    /** The regions and clusters to which a control can refer. */
+    record DeclaredIds(Set<RegionId> regions, Set<ClusterId> clusters) {
+
+        static DeclaredIds of(StateView view) {
+            return new DeclaredIds(
+                    view.regions().stream().map(Region::id).collect(Collectors.toSet()),
+                    view.clusters().stream().map(Cluster::id).collect(Collectors.toSet()));
         }
-        id.cluster()
-                .filter(cluster -> view.cluster(cluster).isEmpty())
-                .ifPresent(cluster -> violations.add(field, "cluster " + cluster + " is not declared"));
+
+        /** Adds a violation if the region or cluster of the control does not exist. */
+        void checkExists(RoutingControlId id, String field, Violations violations) {
+            if (!regions.contains(id.region())) {
+                violations.add(field, "region " + id.region() + " is not declared");
+            }
+            id.cluster()
+                    .filter(cluster -> !clusters.contains(cluster))
+                    .ifPresent(cluster -> violations.add(field, "cluster " + cluster + " is not declared"));
+        }
     }
 
     /** The requested setting of one control, and the prefix of its field paths in error responses. */
@@ -192,12 +207,9 @@ public final class RoutingControlService {
             }
         }
         blocking.throwIfAny();
-        String caller = Caller.current().name();
-        desired.forEach((id, target) -> {
-            if (changed.containsKey(id)) {
-                saveAndJournal(change, id, target, caller, reason, overridden);
-            }
-        });
+        Map<RoutingControlId, DesiredControl> pending = new LinkedHashMap<>(desired);
+        pending.keySet().retainAll(changed.keySet());
+        saveAndJournal(change, pending, Caller.current().name(), reason, overridden);
     }
 
     /**
@@ -213,7 +225,7 @@ public final class RoutingControlService {
         Map<RoutingControlId, ControlState> changed = pendingChanges(change, Map.of(id, desired));
         List<SafetyViolation> safetyViolations = findViolations(change, changed);
         if (safetyViolations.isEmpty() && !changed.isEmpty()) {
-            saveAndJournal(change, id, desired, actor, Optional.of(reason), List.of());
+            saveAndJournal(change, Map.of(id, desired), actor, Optional.of(reason), List.of());
         }
         return safetyViolations.stream().findFirst().map(RoutingControlService::describe);
     }
@@ -253,6 +265,34 @@ public final class RoutingControlService {
 
     private static void saveAndJournal(
             StateChange change,
+            Map<RoutingControlId, DesiredControl> desired,
+            String actor,
+            Optional<String> reason,
+            List<String> overridden) {
+        List<RoutingControl> recorded = change.routingControls();
+        List<JournalEntry> entries = new ArrayList<>();
+        List<RoutingControl> controls = new ArrayList<>();
+        desired.forEach((id, target) -> {
+            entries.add(changedEntry(id, target, actor, reason, overridden));
+            Optional<RoutingControl> before = find(recorded, id);
+            boolean stateChanges = before.map(RoutingControl::state).orElse(ControlState.ON) != target.state();
+            controls.add(new RoutingControl(
+                    id,
+                    target.state(),
+                    target.effectiveShare(),
+                    change.now(),
+                    stateChanges
+                            ? change.now()
+                            : before.map(RoutingControl::toggledAt).orElse(Instant.EPOCH),
+                    actor,
+                    reason,
+                    before.map(RoutingControl::version).orElse(Revision.NONE)));
+        });
+        change.recordAll(entries);
+        change.putRoutingControls(controls);
+    }
+
+    private static JournalEntry changedEntry(
             RoutingControlId id,
             DesiredControl desired,
             String actor,
@@ -272,20 +312,7 @@ public final class RoutingControlService {
         JournalEntry entry = JournalEntry.of(EventType.ROUTING_CONTROL_CHANGED, actor, message)
                 .about(id.region())
                 .with(details);
-        change.record(id.cluster().map(entry::about).orElse(entry));
-        Optional<RoutingControl> before = find(change.routingControls(), id);
-        boolean stateChanges = before.map(RoutingControl::state).orElse(ControlState.ON) != desired.state();
-        change.put(new RoutingControl(
-                id,
-                desired.state(),
-                desired.effectiveShare(),
-                change.now(),
-                stateChanges
-                        ? change.now()
-                        : before.map(RoutingControl::toggledAt).orElse(Instant.EPOCH),
-                actor,
-                reason,
-                before.map(RoutingControl::version).orElse(Revision.NONE)));
+        return id.cluster().map(entry::about).orElse(entry);
     }
 
     private static boolean isOverridden(SafetyViolation violation, Overrides overrides) {

@@ -134,10 +134,11 @@ final class SafetyRuleService {
             violations.add("id", id + " is a built-in rule and cannot be changed; choose another ID");
         }
         violations.checkId(declared.id(), id);
+        RoutingControlService.DeclaredIds existing = RoutingControlService.DeclaredIds.of(view);
         Set<RoutingControlId> seen = new HashSet<>();
         for (int i = 0; i < declared.controls().size(); i++) {
             RoutingControlId control = declared.controls().get(i);
-            RoutingControlService.checkExists(view, control, "controls[" + i + "]", violations);
+            existing.checkExists(control, "controls[" + i + "]", violations);
             if (!seen.add(control)) {
                 violations.add("controls[" + i + "]", "is listed more than once");
             }

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,6 +170,19 @@ class DiscoveryTest {
         awaitNodes("by-hand", "web-x1");
         publishEndpoints("other");
         awaitNodes("by-hand");
+    }
+
+    @Test
+    void discoversManyPodsOnDistantStore() {
+        store.setDistant(true);
+
+        publishEndpoints(
+                "shop",
+                IntStream.range(0, 100)
+                        .mapToObj(i -> pod("web-" + i, "10.1.0." + (i + 1), false))
+                        .toArray(Endpoint[]::new));
+
+        await().untilAsserted(() -> assertThat(nodes()).hasSize(101));
     }
 
     @Test

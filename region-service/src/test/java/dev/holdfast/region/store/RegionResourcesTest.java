@@ -27,7 +27,6 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
@@ -56,6 +55,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,7 @@ class RegionResourcesTest {
     private static final RegionId NORTH = new RegionId("north");
     private static final ClusterId SHOP = new ClusterId("shop");
 
-    private final ClusterStateStore store = new InMemoryClusterStateStore(() -> SOME_TIME);
+    private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> SOME_TIME);
 
     @BeforeEach
     void declareTopology() {
@@ -120,6 +120,22 @@ class RegionResourcesTest {
         assertThatThrownBy(() -> putInstances(instance("shop-2", 20_000))).hasMessageContaining("already used");
         assertThatThrownBy(() -> putInstances(instance("shop-2", 20_001), instance("shop-3", 20_001)))
                 .hasMessageContaining("already used");
+    }
+
+    @Test
+    void storesAndDeletesManyInstancesOnDistantStore() {
+        put(HOST, host("box"));
+        List<Instance> instances = IntStream.range(0, 100)
+                .mapToObj(i -> instance("shop-" + i, 20_000 + i))
+                .toList();
+        store.setDistant(true);
+
+        change(change -> Workloads.putInstances(change, instances));
+        assertThat(list(view -> Workloads.instancesOf(view, SHOP))).hasSize(100);
+
+        change(change -> Workloads.deleteInstances(
+                change, instances.stream().map(Instance::node).toList()));
+        assertThat(list(view -> Workloads.instancesOf(view, SHOP))).isEmpty();
     }
 
     @Test

@@ -68,6 +68,7 @@ class NodeJoinReconcilerTest {
 
     @Test
     void marksNodesInBatchesWithOneEventEach() {
+        store.setDistant(true);
         Revision before = store.read(StateView::revision);
 
         newController().runOnce();

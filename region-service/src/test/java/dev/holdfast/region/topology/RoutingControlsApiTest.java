@@ -9,6 +9,7 @@ import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.SettableClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,26 @@ class RoutingControlsApiTest extends ApiTest {
                 409,
                 "last-healthy-node",
                 null);
+    }
+
+    @Test
+    void setsManyControlsOnDistantStore() {
+        List<String> regions = IntStream.range(0, 30).mapToObj(i -> "r" + i).toList();
+        regions.forEach(region -> expectSuccess(put("/api/v1/regions/" + region, "{\"zones\": [\"a\"]}")));
+        List<String> controls =
+                regions.stream().map(region -> '"' + region + "/shop\"").toList();
+        List<String> updates = controls.stream()
+                .map(id -> "{\"id\": " + id + ", \"state\": \"OFF\"}")
+                .toList();
+        store.setDistant(true);
+        try {
+            expectSuccess(patchControls("{\"controls\": " + updates + "}"));
+            expectSuccess(put(RULE, "{\"atLeast\": 1, \"controls\": " + controls + "}"));
+        } finally {
+            store.setDistant(false);
+        }
+
+        assertThat(regions).allMatch(region -> stateOf(region + "/shop").equals("OFF"));
     }
 
     @Test

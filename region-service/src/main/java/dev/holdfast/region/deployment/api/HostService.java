@@ -4,7 +4,6 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
@@ -97,13 +96,12 @@ final class HostService {
         Host host = require(change, id);
         preconditions.require("host " + id, Optional.of(host.version()));
         List<Instance> instances = instancesOn(id, change.resources(RegionResources.INSTANCE));
-        long serving = instances.stream()
-                .filter(instance -> forceReason.isPresent()
-                        ? change.health(instance.node())
-                                .filter(NodeHealth::routable)
-                                .isPresent()
-                        : instance.state() != Instance.State.STOPPING)
-                .count();
+        List<NodeId> nodes = instances.stream().map(Instance::node).toList();
+        long serving = forceReason.isPresent()
+                ? change.health(nodes).stream().filter(NodeHealth::routable).count()
+                : instances.stream()
+                        .filter(instance -> instance.state() != Instance.State.STOPPING)
+                        .count();
         if (serving > 0) {
             throw new ProblemException(
                     ProblemCode.HOST_IN_USE,
@@ -118,13 +116,15 @@ final class HostService {
                             + "administrator retry with force=true and a reason.");
         }
         String caller = Caller.current().name();
-        for (ClusterId application :
-                instances.stream().map(Instance::application).distinct().toList()) {
-            String removal = "Removed the instances of application " + application + " on deleted host " + id;
-            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, caller, removal)
-                    .about(application));
-        }
-        List<NodeId> nodes = instances.stream().map(Instance::node).toList();
+        change.recordAll(instances.stream()
+                .map(Instance::application)
+                .distinct()
+                .map(application -> JournalEntry.of(
+                                EventType.INSTANCES_CHANGED,
+                                caller,
+                                "Removed the instances of application " + application + " on deleted host " + id)
+                        .about(application))
+                .toList());
         String message = "Host " + id + " was deleted"
                 + forceReason.map(why -> ": " + why).orElse("");
         change.record(JournalEntry.of(EventType.HOST_DELETED, caller, message)
@@ -132,7 +132,7 @@ final class HostService {
                 .with(Map.of(
                         "removedInstances", nodes.stream().map(NodeId::value).toList())));
         change.deleteNodes(nodes);
-        instances.forEach(instance -> change.delete(RegionResources.INSTANCE, instance.node()));
+        Workloads.deleteInstances(change, nodes);
         Workloads.deleteHost(change, id);
         return ResourceResponses.noContent();
     }
