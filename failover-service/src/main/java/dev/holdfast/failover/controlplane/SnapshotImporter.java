@@ -168,8 +168,10 @@ final class SnapshotImporter {
             kept.add("all routing controls");
             return;
         }
+        change.putRoutingControls(snapshot.routingControls().stream()
+                .map(control -> control.withVersion(Revision.NONE))
+                .toList());
         for (RoutingControl control : snapshot.routingControls()) {
-            change.put(control.withVersion(Revision.NONE));
             if (control.state() == ControlState.OFF) {
                 warnings.add("Routing control " + control.id() + " is OFF");
             } else if (control.share() < RoutingControl.FULL_SHARE) {

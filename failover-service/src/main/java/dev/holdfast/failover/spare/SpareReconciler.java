@@ -20,6 +20,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -170,13 +171,15 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
         SpareSnapshot snapshot = withResponses(SpareSnapshot.of(
                 change.now(), clusterSnapshot, change.globalPause().isPresent()));
         SpareDecision decision = SpareDecider.decide(snapshot);
+        List<JournalEntry> entries = new ArrayList<>();
         for (SpareDecision.Event event : decision.events()) {
             log.info("{}: {} ({})", cluster, event.message(), event.type());
             JournalEntry entry = JournalEntry.of(event.type(), SERVICE_ACTOR, event.message())
                     .about(cluster)
                     .with(evidence(event, snapshot, decision.next()));
-            change.record(event.node().map(node -> entry.about(cluster, node)).orElse(entry));
+            entries.add(event.node().map(node -> entry.about(cluster, node)).orElse(entry));
         }
+        change.recordAll(entries);
         if (decision.hasChanges()) {
             change.put(decision.next());
         }

@@ -69,9 +69,10 @@ public final class StoreJournal implements Reconciler<ClusterId> {
         if (!events.equals(journaled)) {
             context.changeStore(change -> {
                 Instant last = lastJournaled(change);
-                events.stream()
+                change.recordAll(events.stream()
                         .filter(event -> event.at().isAfter(last))
-                        .forEach(event -> change.record(toEntry(event)));
+                        .map(StoreJournal::toEntry)
+                        .toList());
                 return change.revision();
             });
             journaled = events;
