@@ -77,7 +77,7 @@ final class FailoverBenchmark extends Benchmark {
     @Option(
             names = "--baseline",
             description =
-                    "Instead, compare the first crash and the first switchover of a new quickstart with an earlier commit.")
+                    "Instead, compare the first crash, freeze and switchover of a new quickstart with an earlier commit.")
     private boolean baseline;
 
     @Option(
@@ -105,7 +105,7 @@ final class FailoverBenchmark extends Benchmark {
                             || durability != Durability.QUORUM
                             || comparedFaults().isEmpty()
                     ? Optional.of(
-                            "--baseline supports only the faults crash and switchover, in quorum durability and without --patroni")
+                            "--baseline supports only the faults crash, freeze and switchover, in quorum durability and without --patroni")
                     : Optional.empty();
         }
         return NetworkNamespace.unavailableReason()

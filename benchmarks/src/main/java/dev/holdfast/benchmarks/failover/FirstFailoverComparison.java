@@ -25,7 +25,7 @@ import java.util.stream.LongStream;
  */
 record FirstFailoverComparison(Build baseline, List<Fault> faults, List<String> quickstartOptions, int runs) {
 
-    static final List<Fault> SUPPORTED_FAULTS = List.of(Fault.CRASH, Fault.SWITCHOVER);
+    static final List<Fault> SUPPORTED_FAULTS = List.of(Fault.CRASH, Fault.FREEZE, Fault.SWITCHOVER);
 
     private static final Duration WARM_UP = Duration.ofSeconds(5);
 
@@ -81,14 +81,19 @@ record FirstFailoverComparison(Build baseline, List<Fault> faults, List<String> 
                             == 2);
             quickstart.awaitClassArchives();
             String primary = database.primaryNode();
+            var node = quickstart.databaseNode(primary);
             traffic.start();
             TimeUnit.NANOSECONDS.sleep(WARM_UP.toNanos());
-            if (fault == Fault.CRASH) {
-                quickstart.databaseNode(primary).crash();
-            } else {
-                database.switchover();
+            switch (fault) {
+                case CRASH -> node.crash();
+                case FREEZE -> node.freeze();
+                case SWITCHOVER -> database.switchover();
+                default -> throw new IllegalArgumentException(fault + " is not one of " + SUPPORTED_FAULTS);
             }
             TimeUnit.NANOSECONDS.sleep(OBSERVATION.toNanos());
+            if (fault == Fault.FREEZE) {
+                node.thaw();
+            }
             database.awaitPrimaryReplaced(primary, TIMEOUT);
             WriteTraffic.Result result = traffic.finish();
             System.out.println(data.getFileName() + ": " + result);
