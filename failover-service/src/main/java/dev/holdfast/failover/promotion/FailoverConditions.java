@@ -259,7 +259,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Uses the primary's report, or the standbys' reports while the primary is changing its settings. */
-    private boolean hasConnectedQuorum(AgentReport report) {
+    boolean hasConnectedQuorum(AgentReport report) {
         SyncQuorum guaranteed = primaryState().guaranteed();
         return report.sender()
                 .map(sender -> guaranteed.standbys().stream()

@@ -78,6 +78,7 @@ record SwitchoverPreparation(FailoverConditions conditions) {
                 && conditions
                         .freshReportInEpoch(conditions.primary())
                         .filter(report -> report.isPrimary()
+                                && conditions.hasConnectedQuorum(report)
                                 && report.conditions().commandFailure().isEmpty())
                         .isPresent()
                 && conditions.otherNodes().stream()
