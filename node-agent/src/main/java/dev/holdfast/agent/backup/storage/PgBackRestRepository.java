@@ -485,20 +485,30 @@ final class PgBackRestRepository implements Repository {
         if (verify(backup).isValid()) {
             return;
         }
-        // A file whose download failed also counts as invalid, so one result is not enough.
+        // An interrupted download can look like damage, so one result is not enough.
         PgBackRestVerification repeated = verify(backup);
         if (repeated.damage().isPresent()) {
             throw repeated.damage().get();
         }
         if (!repeated.isValid()) {
-            throw failure("verify", "it did not check backup " + backup.label());
+            throw failure(
+                    "verify",
+                    "it did not check backup " + backup.label()
+                            + repeated.readError().map(": "::concat).orElse(""));
         }
     }
 
     private PgBackRestVerification verify(Backup backup) throws IOException, PostgresException, InterruptedException {
         PgBackRestVerification result = new PgBackRestVerification(backup);
+        // pgBackRest 2.55.1 waits 15 s before its second retry of each file, which takes hours for an unreadable
+        // backup.
         List<String> arguments = List.of(
-                "verify", "--output=text", "--verbose", "--process-max=" + processes(), "--log-level-console=detail");
+                "verify",
+                "--job-retry=1",
+                "--output=text",
+                "--verbose",
+                "--process-max=" + processes(),
+                "--log-level-console=detail");
         try {
             List<String> oneBackup = Stream.concat(arguments.stream(), Stream.of("--set=" + backup.label()))
                     .toList();
