@@ -137,6 +137,28 @@ class SessionsOnPostgresIT {
     }
 
     @Test
+    void reportsTransactionDefaultsThatMakeClientsFail() throws Exception {
+        try (AgentUnderTest a = smallNode("db-1");
+                AgentUnderTest b = smallNode("db-2")) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            for (AgentUnderTest node : List.of(a, b)) {
+                Files.writeString(
+                        node.data().resolve("postgresql.auto.conf"),
+                        "default_transaction_isolation = serializable\ndefault_transaction_read_only = yes\n");
+                node.sql("SELECT pg_reload_conf()");
+            }
+
+            awaitProblem(a, NodeProblem.Type.MISCONFIGURED);
+            awaitProblem(b, NodeProblem.Type.MISCONFIGURED);
+            assertThat(a.report().exposure().conditions().problems())
+                    .anyMatch(problem -> problem.description().startsWith("rejects writes by default"));
+            assertThat(b.report().exposure().conditions().problems())
+                    .anyMatch(problem -> problem.description().startsWith("rejects every query"));
+        }
+    }
+
+    @Test
     void failsOverWhileOtherClientsHoldEveryWalSender() throws Exception {
         List<Connection> senders = new ArrayList<>();
         try (AgentUnderTest a = smallNode("db-1");

@@ -22,7 +22,10 @@ public final class FailoverPrerequisites {
 
     private static final String SOURCE = "failover prerequisites";
 
-    /** After a syntax error or an unknown name, PostgreSQL applies none of the files. An invalid value affects only itself. */
+    /**
+     * After a syntax error or an unknown name, PostgreSQL applies none of the files. An invalid value affects only itself.
+     * The agent's sessions override the transaction defaults, so those are read from the files.
+     */
     private static final String FIRST_BLOCKED_REASON = """
             SELECT obstacle FROM (
                 SELECT 1 AS rank, seqno, 'cannot reload its configuration: '
@@ -35,7 +38,17 @@ public final class FailoverPrerequisites {
                 UNION ALL
                 SELECT 3, 0, 'has no free WAL sender for a standby (max_wal_senders)'
                 FROM pg_stat_replication WHERE pg_is_in_recovery()
-                HAVING count(*) >= current_setting('max_wal_senders')::int) AS obstacles
+                HAVING count(*) >= current_setting('max_wal_senders')::int
+                UNION ALL
+                SELECT 4, seqno, 'rejects every query, because ' || sourcefile || ' sets ' || name || ' to serializable'
+                FROM pg_file_settings
+                WHERE pg_is_in_recovery() AND applied AND lower(name) = 'default_transaction_isolation'
+                    AND lower(setting) = 'serializable'
+                UNION ALL
+                SELECT 5, seqno, 'rejects writes by default, because ' || sourcefile || ' turns on ' || name
+                FROM pg_file_settings
+                WHERE CASE WHEN NOT pg_is_in_recovery() AND applied AND lower(name) = 'default_transaction_read_only'
+                    THEN setting::boolean END) AS obstacles
             ORDER BY rank, seqno""";
 
     private final LocalServer local;
