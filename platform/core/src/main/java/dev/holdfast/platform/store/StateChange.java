@@ -34,7 +34,10 @@ import java.util.List;
 public interface StateChange extends StateView {
 
     /** Records a journal event and returns its new revision. Subsequent puts and deletes belong to that revision. */
-    Revision record(JournalEntry entry);
+    default Revision record(JournalEntry entry) {
+        recordAll(List.of(entry));
+        return revision();
+    }
 
     /** Records the events in one batch, with the semantics of {@link #record}. Their revisions are consecutive. */
     void recordAll(List<JournalEntry> entries);
@@ -92,13 +95,17 @@ public interface StateChange extends StateView {
     List<RoutingControl> putRoutingControls(Collection<RoutingControl> controls);
 
     /** Stores the resource. Its owners must exist. */
-    <T> T put(ResourceType<T> type, T resource);
+    default <T> T put(ResourceType<T> type, T resource) {
+        return putResources(type, List.of(resource)).getFirst();
+    }
 
     /** Stores the resources in one batch, with the semantics of a single {@code put}. Their keys must be distinct. */
     <T> List<T> putResources(ResourceType<T> type, Collection<T> resources);
 
     /** Deletes the resource with these key parts, if it exists, and the resources that it owns. */
-    void delete(ResourceType<?> type, Object... key);
+    default void delete(ResourceType<?> type, Object... key) {
+        deleteResources(List.of(type.id(key)));
+    }
 
     /** Deletes the resources in one batch, with the semantics of {@link #delete(ResourceType, Object...)}. */
     void deleteResources(Collection<ResourceType.Id> ids);

@@ -101,12 +101,6 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public Revision record(JournalEntry entry) {
-        write(false, nextEvent(entry));
-        return latest;
-    }
-
-    @Override
     public void recordAll(List<JournalEntry> entries) {
         if (entries.isEmpty()) {
             return;
@@ -192,7 +186,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     @Override
     public List<Node> putNodes(Collection<Node> nodes) {
         Map<String, Revision> stored = versions(jdbc.sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
-                .param("ids", column(nodes, node -> node.id().value())));
+                .param("ids", toIdArray(nodes.stream().map(Node::id).toList())));
         List<NodeRow> next = new ArrayList<>();
         for (Node node : nodes) {
             requireVersion(
@@ -319,7 +313,9 @@ final class PostgresChange extends PostgresView implements StateChange {
         if (controls.isEmpty()) {
             return List.of();
         }
-        Map<String, Revision> stored = versions(jdbc.sql("SELECT id, version FROM routing_control"));
+        @Nullable String[] ids = column(controls, control -> control.id().value());
+        Map<String, Revision> stored = versions(jdbc.sql("SELECT id, version FROM routing_control WHERE id = ANY(:ids)")
+                .param("ids", ids));
         List<RoutingControl> next = new ArrayList<>();
         for (RoutingControl control : controls) {
             requireVersion(
@@ -335,7 +331,7 @@ final class PostgresChange extends PostgresView implements StateChange {
                     ON CONFLICT (id) DO UPDATE SET control = excluded.control, version = excluded.version\
                     """)
                 .param("version", latest.value())
-                .param("id", column(next, control -> control.id().value()))
+                .param("id", ids)
                 .param("region", column(next, control -> control.id().region().value()))
                 .param(
                         "cluster",
@@ -348,24 +344,6 @@ final class PostgresChange extends PostgresView implements StateChange {
                 .param("control", column(next, ColumnCodec::write))
                 .update();
         return next;
-    }
-
-    @Override
-    public <T> T put(ResourceType<T> type, T resource) {
-        ResourceType.Id id = type.idOf(resource);
-        Optional<Revision> stored =
-                find(ResourceRow.class, ResourceRow.Key.of(id)).map(row -> new Revision(row.version));
-        requireVersion(id.toString(), stored, type.version().apply(resource));
-        T next = type.withVersion().apply(resource, latest);
-        write(stored.isPresent(), new ResourceRow(type, next, cipher));
-        return next;
-    }
-
-    @Override
-    public void delete(ResourceType<?> type, Object... key) {
-        requireRecorded();
-        checkDeadline();
-        tables.resources().deleteByKey(type.kind(), type.id(key).key());
     }
 
     @Override

@@ -16,7 +16,6 @@ import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Sort;
-import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 import tools.jackson.databind.JsonNode;
@@ -94,10 +93,5 @@ class ResourceRow {
 
         @Query("select r from ResourceRow r order by r.id.kind, r.id.name")
         List<ResourceRow> findAllOrdered();
-
-        /** Clears the persistence context, because the database also deletes the resources that this one owns. */
-        @Modifying(clearAutomatically = true)
-        @Query("delete from ResourceRow r where r.id.kind = :kind and r.id.name = :name")
-        void deleteByKey(String kind, String name);
     }
 }

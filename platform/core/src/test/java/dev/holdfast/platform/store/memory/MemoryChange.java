@@ -48,19 +48,17 @@ final class MemoryChange extends MemoryView implements StateChange {
         this.before = tables.revision;
     }
 
-    @Override
-    public Revision record(JournalEntry entry) {
+    private void append(JournalEntry entry) {
         Revision next = tables().revision.next();
         tables().revision = next;
         Optional<String> traceId = Optional.ofNullable(MDC.get("traceId"));
         JournalEntry stored = entry.with(asStored(entry.evidence()));
         tables().journal.put(next, new JournalEvent(next, now(), traceId, stored));
-        return next;
     }
 
     @Override
     public void recordAll(List<JournalEntry> entries) {
-        entries.forEach(this::record);
+        entries.forEach(this::append);
     }
 
     @Override
@@ -234,8 +232,7 @@ final class MemoryChange extends MemoryView implements StateChange {
         return stored;
     }
 
-    @Override
-    public <T> T put(ResourceType<T> type, T resource) {
+    private <T> T putResource(ResourceType<T> type, T resource) {
         ResourceType.Id id = type.idOf(resource);
         Optional<T> before = resource(type, type.key().apply(resource).toArray());
         requireVersion(id.toString(), before.map(type.version()), type.version().apply(resource));
@@ -253,7 +250,7 @@ final class MemoryChange extends MemoryView implements StateChange {
 
     @Override
     public <T> List<T> putResources(ResourceType<T> type, Collection<T> resources) {
-        return resources.stream().map(resource -> put(type, resource)).toList();
+        return resources.stream().map(resource -> putResource(type, resource)).toList();
     }
 
     @Override
@@ -287,12 +284,6 @@ final class MemoryChange extends MemoryView implements StateChange {
                         && stored.region().stream().allMatch(tables().regions::containsKey)
                         && stored.parent().stream().allMatch(tables().resources::containsKey),
                 "an owner of " + id + " does not exist");
-    }
-
-    @Override
-    public void delete(ResourceType<?> type, Object... key) {
-        requireRecorded();
-        deleteResource(type.id(key));
     }
 
     private void deleteResource(ResourceType.Id id) {
