@@ -277,9 +277,8 @@ abstract class PublishingContract {
                     .about(CLUSTER));
             change.put(new Region(region, "Local", List.of(zone), Map.of(), Revision.NONE));
             change.put(new Cluster(CLUSTER, settings, Revision.NONE));
-            for (NodeId node : nodes()) {
-                change.put(newNode(region, zone, node));
-            }
+            change.putNodes(
+                    nodes().stream().map(node -> newNode(region, zone, node)).toList());
             return settings;
         });
     }

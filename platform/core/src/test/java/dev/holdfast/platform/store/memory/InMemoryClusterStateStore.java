@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -45,10 +45,13 @@ public final class InMemoryClusterStateStore
 
     public static final Duration OBSERVER_TTL = Duration.ofSeconds(5);
 
-    /** Half of the round trips that fit into a change, because a write takes two of them. */
-    private static final int MAX_DISTANT_CALLS = 50;
+    /** Two round trips to another region, which a write needs. */
+    private static final Duration DISTANT_CALL = Duration.ofMillis(60);
+
+    private static final Duration MAX_CHANGE_DURATION = Duration.ofSeconds(3);
 
     private volatile boolean distant;
+    private final AtomicLong distantCalls = new AtomicLong();
 
     private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
@@ -105,7 +108,7 @@ public final class InMemoryClusterStateStore
 
     private <T> T apply(Function<? super StateChange, ? extends T> work, Tables copy) {
         try (MemoryChange change = new MemoryChange(copy, now(), OBSERVER_TTL)) {
-            return applyInTransaction(work, distant ? withCallLimit(change) : change);
+            return applyInTransaction(work, distant ? withRoundTrips(change) : change);
         }
     }
 
@@ -114,13 +117,21 @@ public final class InMemoryClusterStateStore
         this.distant = distant;
     }
 
-    private static StateChange withCallLimit(StateChange change) {
-        AtomicInteger calls = new AtomicInteger();
+    /** Returns the simulated time that all changes have spent waiting for the distant store. */
+    public Duration timeInRoundTrips() {
+        return DISTANT_CALL.multipliedBy(distantCalls.get());
+    }
+
+    private StateChange withRoundTrips(StateChange change) {
+        Duration deadline = timeInRoundTrips().plus(MAX_CHANGE_DURATION);
         InvocationHandler handler = (proxy, method, arguments) -> {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
-            if (!Set.of("now", "revision").contains(method.getName()) && calls.incrementAndGet() > MAX_DISTANT_CALLS) {
+            if (!Set.of("now", "revision").contains(method.getName())) {
+                distantCalls.incrementAndGet();
+            }
+            if (timeInRoundTrips().compareTo(deadline) > 0) {
                 throw new TransactionAbortedException("the change took too long");
             }
             try {
