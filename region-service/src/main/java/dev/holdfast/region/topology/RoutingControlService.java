@@ -16,7 +16,6 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
@@ -145,8 +144,7 @@ public final class RoutingControlService {
 
         static DeclaredIds of(StateView view) {
             return new DeclaredIds(
-                    view.regions().stream().map(Region::id).collect(Collectors.toSet()),
-                    view.clusters().stream().map(Cluster::id).collect(Collectors.toSet()));
+                    view.regions().stream().map(Region::id).collect(Collectors.toSet()), view.clusterIds());
         }
 
         /** Adds a violation if the region or cluster of the control does not exist. */

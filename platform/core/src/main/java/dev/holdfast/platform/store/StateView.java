@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A consistent view of the cluster state. Lists are ordered by ID unless stated otherwise, and are complete unless the
@@ -45,6 +46,9 @@ public interface StateView {
     Optional<Region> region(RegionId id);
 
     List<Cluster> clusters();
+
+    /** Returns the IDs of all clusters, without the cost of decoding and decrypting their declarations. */
+    Set<ClusterId> clusterIds();
 
     Optional<Cluster> cluster(ClusterId id);
 

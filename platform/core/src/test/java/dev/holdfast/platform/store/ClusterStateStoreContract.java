@@ -530,6 +530,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
         assertThat(previewed.version()).isEqualTo(start.next());
         assertThat(revision()).isEqualTo(start);
         assertThat(list(view -> view.clusters())).extracting(Cluster::id).containsExactly(SHOP);
+        assertThat(list(view -> List.copyOf(view.clusterIds()))).containsExactly(SHOP);
         assertThat(cursor("consumer")).isEqualTo(Revision.NONE);
         assertThatThrownBy(() -> store.dryRun(change -> {
                     change.record(entry(EventType.REGION_DECLARED));

@@ -130,6 +130,13 @@ class PostgresView implements StateView {
     }
 
     @Override
+    public Set<ClusterId> clusterIds() {
+        return jdbc.sql("SELECT id FROM cluster")
+                .query((row, number) -> new ClusterId(row.getString("id")))
+                .set();
+    }
+
+    @Override
     public Optional<Cluster> cluster(ClusterId id) {
         return find(ClusterRow.class, id.value()).map(row -> row.toCluster(cipher));
     }

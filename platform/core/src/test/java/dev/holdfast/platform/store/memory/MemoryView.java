@@ -96,6 +96,11 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
+    public Set<ClusterId> clusterIds() {
+        return Set.copyOf(tables().clusters.keySet());
+    }
+
+    @Override
     public Optional<Cluster> cluster(ClusterId id) {
         return Optional.ofNullable(tables().clusters.get(id));
     }
