@@ -36,7 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** A quickstart launched through its script, with methods that inject faults into its processes. */
 public final class RunningQuickstart implements AutoCloseable {
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    /** Only guards against a hung launcher. The launcher itself exits when its processes stop making progress. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(20);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
@@ -101,12 +102,11 @@ public final class RunningQuickstart implements AutoCloseable {
     }
 
     /** Starts the default topology with all of its processes in the control group. */
-    static RunningQuickstart startIn(CpuLimit limit, Path dataDirectory, Duration timeout)
-            throws IOException, InterruptedException {
+    static RunningQuickstart startIn(CpuLimit limit, Path dataDirectory) throws IOException, InterruptedException {
         Ports ports = freePorts();
         // Dumping the class archives only serves the next start.
         ProcessBuilder command = command(dataDirectory, ports, "--no-caches");
-        return launch(command.command(limit.wrap(command.command())), ports, timeout);
+        return launch(command.command(limit.wrap(command.command())), ports);
     }
 
     /** Starts the script of the source tree at {@code home}, which must have been built. */
@@ -131,11 +131,6 @@ public final class RunningQuickstart implements AutoCloseable {
 
     private static RunningQuickstart launch(ProcessBuilder command, Ports ports)
             throws IOException, InterruptedException {
-        return launch(command, ports, START_TIMEOUT);
-    }
-
-    private static RunningQuickstart launch(ProcessBuilder command, Ports ports, Duration timeout)
-            throws IOException, InterruptedException {
         Process launcher =
                 command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         CompletableFuture<Matcher> ready = new CompletableFuture<>();
@@ -147,8 +142,8 @@ public final class RunningQuickstart implements AutoCloseable {
                 .start(() -> readOutput(launcher.getInputStream(), output, ready));
         Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy)); // In case the JVM exits before close().
         try {
-            RunningQuickstart quickstart =
-                    new RunningQuickstart(launcher, ports, ready.get(timeout.toSeconds(), TimeUnit.SECONDS), output);
+            RunningQuickstart quickstart = new RunningQuickstart(
+                    launcher, ports, ready.get(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS), output);
             // The commit that benchmarks compare with has no backups.
             boolean currentBuild = Path.of(command.command().getFirst()).equals(home().resolve("quickstart"));
             if (currentBuild && !command.command().contains("--no-database")) {

@@ -30,7 +30,6 @@ class CpuShortageIT {
 
     private static final double CORES = 1.0 / 3;
     private static final int ROUTES = 200;
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(20);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The servers of the writers share the limit, and the quickstart's ledger writes as well. */
@@ -42,7 +41,7 @@ class CpuShortageIT {
     @Test
     void startsAcceptsManyRoutesAndReplacesItsPrimaryTwice() throws Throwable {
         try (CpuLimit limit = CpuLimit.of(CORES);
-                RunningQuickstart quickstart = RunningQuickstart.startIn(limit, directory, START_TIMEOUT)) {
+                RunningQuickstart quickstart = RunningQuickstart.startIn(limit, directory)) {
             DatabaseControl database = quickstart.databaseControl();
             // The first rollout restarts the standbys, and a switchover needs one that runs.
             await("the parameters are rolled out")
