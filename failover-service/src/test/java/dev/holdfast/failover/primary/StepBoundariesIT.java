@@ -111,6 +111,8 @@ class StepBoundariesIT {
         SimulatedStoreRestart restart = new SimulatedStoreRestart();
         FakeClusters clusters = new FakeClusters();
         clusters.declare(DB.value());
+        // Longer than the test waits, so that no timeout can restart a failover or hide one that is stuck.
+        clusters.setPhaseTimeouts(DB, Duration.ofMinutes(1));
         try (FaultInjectingReplica first = new FaultInjectingReplica(clusters, "first", TIMINGS, restart)) {
             clusters.await(DB, () -> clusters.isFullyRecovered(DB));
             first.injectFaultAt(faultBoundary, fault);
