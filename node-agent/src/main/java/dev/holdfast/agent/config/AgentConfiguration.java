@@ -12,6 +12,7 @@ import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.config.ProblemRegistry;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.postgres.process.ActivityTracker;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.supervision.ControlLoop;
 import dev.holdfast.agent.supervision.DriftMonitor;
@@ -253,9 +254,10 @@ class AgentConfiguration {
     @Bean(initMethod = "start")
     ControlLoop slotLoop(
             PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
+        ActivityTracker activity = engine.localServer().activity();
         return new ControlLoop(
                 "slots",
-                engine.localServer().activity()::sampleInterval,
+                () -> Duration.ofSeconds(activity.quietPeriod().isPresent() ? 3 : 1),
                 new SlotMonitor(engine, executor, supervisor)::check,
                 problems);
     }
@@ -265,7 +267,7 @@ class AgentConfiguration {
             PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor, ProblemRegistry problems) {
         return new ControlLoop(
                 "drift",
-                engine.localServer().activity()::sampleInterval,
+                ActivityTracker.SAMPLE_INTERVAL,
                 new DriftMonitor(engine, executor, supervisor)::check,
                 problems);
     }

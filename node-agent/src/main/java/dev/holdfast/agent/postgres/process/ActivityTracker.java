@@ -12,11 +12,14 @@ import java.util.OptionalLong;
  */
 public final class ActivityTracker {
 
+    /** Also applies in a quiet period, because it bounds how long weakened durability can go unnoticed. */
+    public static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
+
     /** A change can become visible after its WAL was written, and some audits run only every 3 s. */
     static final int SETTLING_SAMPLES = 5;
 
     /** Bounds the time until a cause without a trace here is found, such as an expired password or an included file. */
-    static final int SAMPLES_PER_PERIOD = 20;
+    static final int SAMPLES_PER_PERIOD = 60;
 
     private static final String ACTIVITY = """
             SELECT concat_ws(' ', pg_postmaster_start_time(), pg_conf_load_time(), pg_is_in_recovery(),
@@ -30,7 +33,7 @@ public final class ActivityTracker {
     private long period;
 
     /**
-     * Samples the server. Call it after each {@link #sampleInterval}, or else call {@link #reset}.
+     * Samples the server. Call it after each {@link #SAMPLE_INTERVAL}, or else call {@link #reset}.
      *
      * @throws PostgresException if the server or its files cannot be read, which ends a quiet period
      */
@@ -50,11 +53,6 @@ public final class ActivityTracker {
         if (unchangedSamples % SAMPLES_PER_PERIOD == 0) {
             period++;
         }
-    }
-
-    /** Returns the time until the next sample: 1 s, or 3 s in a quiet period, which therefore lasts about a minute. */
-    public Duration sampleInterval() {
-        return Duration.ofSeconds(quietPeriod().isPresent() ? 3 : 1);
     }
 
     /** Ends a quiet period, because the server is not being sampled. */
