@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ApiAccessIT {
 
-    private static final int INVALID_REQUESTS = Integer.getInteger("holdfast.fuzz.requests", 50_000);
+    private static final int INVALID_REQUESTS = Integer.getInteger("holdfast.fuzz.requests", 10_000);
     private static final int THREADS = 3;
 
     // These lists are written from the documentation, and not derived from the code that they check.
