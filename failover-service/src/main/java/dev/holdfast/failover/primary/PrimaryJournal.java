@@ -159,6 +159,6 @@ public final class PrimaryJournal {
         change.record(JournalEntry.of(type, actor, text)
                 .about(cluster, record.primaryState().primary())
                 .with(details));
-        log.info("{}: {} ({})", cluster, text, type);
+        change.afterCommit(() -> log.info("{}: {} ({})", cluster, text, type));
     }
 }

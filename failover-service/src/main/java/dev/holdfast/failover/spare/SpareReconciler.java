@@ -173,7 +173,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
         SpareDecision decision = SpareDecider.decide(snapshot);
         List<JournalEntry> entries = new ArrayList<>();
         for (SpareDecision.Event event : decision.events()) {
-            log.info("{}: {} ({})", cluster, event.message(), event.type());
+            change.afterCommit(() -> log.info("{}: {} ({})", cluster, event.message(), event.type()));
             JournalEntry entry = JournalEntry.of(event.type(), SERVICE_ACTOR, event.message())
                     .about(cluster)
                     .with(evidence(event, snapshot, decision.next()));

@@ -153,6 +153,12 @@ public interface StateChange extends StateView {
     /** Advances the cursor of a journal consumer; it never moves backward. Needs no journal event. */
     void advanceCursor(String consumer, Revision to);
 
+    /**
+     * Runs the action on the calling thread once the commit is confirmed, and never for a dry run or a change that is
+     * rolled back. The action is lost if the process or the connection fails first, so use it only for logging.
+     */
+    void afterCommit(Runnable action);
+
     /** Throws {@link LeaseLostException} unless {@code lease} is still the latest grant of its name. */
     void requireLease(Lease lease);
 }

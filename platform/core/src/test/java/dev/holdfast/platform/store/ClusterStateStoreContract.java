@@ -38,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -511,6 +512,24 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
                 Optional.empty(),
                 Optional.of(from),
                 Optional.of(to));
+    }
+
+    @Test
+    void runsActionsOnlyAfterCommit() {
+        List<Revision> seen = new ArrayList<>();
+        Function<StateChange, Revision> work = change -> {
+            change.afterCommit(() -> seen.add(revision()));
+            return change.record(entry(EventType.CLUSTER_DECLARED));
+        };
+
+        store.dryRun(work);
+        assertThatThrownBy(() -> store.change(work.andThen(_ -> {
+                    throw new IllegalArgumentException("rejected");
+                })))
+                .isInstanceOf(IllegalArgumentException.class);
+        Revision committed = store.change(work);
+
+        assertThat(seen).containsExactly(committed);
     }
 
     @Test

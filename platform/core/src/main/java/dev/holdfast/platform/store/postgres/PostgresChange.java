@@ -64,6 +64,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     private final LongSupplier nanoClock;
     private final long lockedAt;
     private final Revision before;
+    private final List<Runnable> afterCommit = new ArrayList<>();
     private Revision latest;
     private Duration maxDuration = MAX_DURATION;
 
@@ -80,8 +81,12 @@ final class PostgresChange extends PostgresView implements StateChange {
         this.latest = locked.revision();
     }
 
-    /** Advances the counter to the last recorded revision and notifies listeners. Both take effect at commit. */
-    void finish() {
+    /**
+     * Advances the counter to the last recorded revision and notifies listeners. Both take effect at commit.
+     *
+     * @return the actions to run after the commit
+     */
+    List<Runnable> finish() {
         checkDeadline();
         if (latest.isAfter(before)) {
             jdbc.sql("""
@@ -93,6 +98,12 @@ final class PostgresChange extends PostgresView implements StateChange {
                     .query((row, number) -> latest)
                     .single();
         }
+        return afterCommit;
+    }
+
+    @Override
+    public void afterCommit(Runnable action) {
+        afterCommit.add(action);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.holdfast.platform.store.postgres.PostgresView.RevisionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -58,23 +59,27 @@ final class PostgresClusterStateStore implements ClusterStateStore {
 
     @Override
     public <T> T change(Function<? super StateChange, ? extends T> work) {
-        return transactions.change(() -> apply(work), false);
+        Applied<T> committed = transactions.change(() -> apply(work), false);
+        committed.afterCommit().forEach(Runnable::run);
+        return committed.result();
     }
 
     @Override
     public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
-        return transactions.change(() -> apply(work), true);
+        Applied<T> rolledBack = transactions.change(() -> apply(work), true);
+        return rolledBack.result();
     }
 
-    private <T> T apply(Function<? super StateChange, ? extends T> work) {
+    private record Applied<T>(T result, List<Runnable> afterCommit) {}
+
+    private <T> Applied<T> apply(Function<? super StateChange, ? extends T> work) {
         RevisionCounter locked = lockWait.record(() -> RevisionCounter.lock(tables.jdbc()));
         Timer.Sample held = Timer.start();
         try {
             ColumnCipher cipher = encryption.cipherForChange(locked, tables.jdbc());
             PostgresChange change = new PostgresChange(tables, observerTtl, locked, cipher, nanoClock);
             T result = work.apply(change);
-            change.finish();
-            return result;
+            return new Applied<>(result, change.finish());
         } finally {
             held.stop(lockHold);
         }

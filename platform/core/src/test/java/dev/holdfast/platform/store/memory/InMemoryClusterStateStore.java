@@ -94,20 +94,22 @@ public final class InMemoryClusterStateStore
     public <T> T change(Function<? super StateChange, ? extends T> work) {
         return ifAvailable(() -> {
             Tables copy = committed.copy();
-            T result = apply(work, copy);
+            List<Runnable> afterCommit = new ArrayList<>();
+            T result = apply(work, copy, afterCommit);
             committed = copy;
             changed.signalAll();
+            afterCommit.forEach(Runnable::run);
             return result;
         });
     }
 
     @Override
     public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
-        return ifAvailable(() -> apply(work, committed.copy()));
+        return ifAvailable(() -> apply(work, committed.copy(), new ArrayList<>()));
     }
 
-    private <T> T apply(Function<? super StateChange, ? extends T> work, Tables copy) {
-        try (MemoryChange change = new MemoryChange(copy, now(), OBSERVER_TTL)) {
+    private <T> T apply(Function<? super StateChange, ? extends T> work, Tables copy, List<Runnable> afterCommit) {
+        try (MemoryChange change = new MemoryChange(copy, now(), OBSERVER_TTL, afterCommit)) {
             return applyInTransaction(work, distant ? withRoundTrips(change) : change);
         }
     }
@@ -128,7 +130,7 @@ public final class InMemoryClusterStateStore
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
-            if (!Set.of("now", "revision").contains(method.getName())) {
+            if (!Set.of("now", "revision", "afterCommit").contains(method.getName())) {
                 distantCalls.incrementAndGet();
             }
             if (timeInRoundTrips().compareTo(deadline) > 0) {

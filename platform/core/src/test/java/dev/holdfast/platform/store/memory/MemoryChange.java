@@ -42,10 +42,18 @@ import tools.jackson.core.type.TypeReference;
 final class MemoryChange extends MemoryView implements StateChange {
 
     private final Revision before;
+    private final List<Runnable> afterCommit;
 
-    MemoryChange(Tables tables, Instant now, Duration observerTtl) {
+    /** @param afterCommit receives the actions that the caller must run after the commit */
+    MemoryChange(Tables tables, Instant now, Duration observerTtl, List<Runnable> afterCommit) {
         super(tables, now, observerTtl);
         this.before = tables.revision;
+        this.afterCommit = afterCommit;
+    }
+
+    @Override
+    public void afterCommit(Runnable action) {
+        afterCommit.add(action);
     }
 
     private void append(JournalEntry entry) {
