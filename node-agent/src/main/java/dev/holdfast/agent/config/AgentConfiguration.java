@@ -59,6 +59,8 @@ class AgentConfiguration {
     /** The property that selects host mode. */
     static final String HOST = "holdfast.agent.host";
 
+    private static final Duration QUIET_SLOT_INTERVAL = Duration.ofSeconds(3);
+
     /** Short enough that the time between two readings of the clocks is a small part of the tolerance. */
     private static final int HEARTBEATS_PER_TOLERANCE = 4;
 
@@ -257,7 +259,7 @@ class AgentConfiguration {
         ActivityTracker activity = engine.localServer().activity();
         return new ControlLoop(
                 "slots",
-                () -> Duration.ofSeconds(activity.quietPeriod().isPresent() ? 3 : 1),
+                () -> activity.quietPeriod().isPresent() ? QUIET_SLOT_INTERVAL : ActivityTracker.SAMPLE_INTERVAL,
                 new SlotMonitor(engine, executor, supervisor)::check,
                 problems);
     }
