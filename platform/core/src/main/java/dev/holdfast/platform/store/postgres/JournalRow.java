@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jpa.domain.Specification;
@@ -51,7 +50,6 @@ class JournalRow {
 
     String message;
 
-    @ColumnTransformer(write = "cast(? as jsonb)")
     String evidence;
 
     @Column(name = "trace_id")

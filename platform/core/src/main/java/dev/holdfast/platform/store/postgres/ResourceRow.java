@@ -12,7 +12,6 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Sort;
@@ -43,7 +42,6 @@ class ResourceRow {
     @Nullable
     String parentKey;
 
-    @ColumnTransformer(write = "cast(? as jsonb)")
     String document;
 
     long version;
