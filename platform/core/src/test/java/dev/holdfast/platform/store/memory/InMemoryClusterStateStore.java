@@ -92,15 +92,16 @@ public final class InMemoryClusterStateStore
 
     @Override
     public <T> T change(Function<? super StateChange, ? extends T> work) {
-        return ifAvailable(() -> {
+        List<Runnable> afterCommit = new ArrayList<>();
+        T result = ifAvailable(() -> {
             Tables copy = committed.copy();
-            List<Runnable> afterCommit = new ArrayList<>();
-            T result = apply(work, copy, afterCommit);
+            T applied = apply(work, copy, afterCommit);
             committed = copy;
             changed.signalAll();
-            afterCommit.forEach(Runnable::run);
-            return result;
+            return applied;
         });
+        afterCommit.forEach(Runnable::run);
+        return result;
     }
 
     @Override
