@@ -39,6 +39,7 @@ public final class RunningQuickstart implements AutoCloseable {
     /** Only guards against a hung launcher. The launcher itself exits when its processes stop making progress. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(20);
 
+    private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration FIRST_BACKUP_TIMEOUT = Duration.ofSeconds(30);
@@ -121,7 +122,7 @@ public final class RunningQuickstart implements AutoCloseable {
     /** Waits until the first start has finished dumping its class archives, which occupies a CPU. */
     public void awaitClassArchives() {
         await("the class archives are dumped")
-                .atMost(START_TIMEOUT)
+                .atMost(ARCHIVE_TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .during(Duration.ofSeconds(2))
                 .until(() -> launcher.descendants()
