@@ -61,9 +61,6 @@ public final class DistributedSuite implements AutoCloseable {
 
     private static final int OBSERVER_PORT = 9201;
 
-    /** Seven other JVMs and the test can leave the gateway, which is still cold, a fraction of a core. */
-    private static final int REQUESTS_PER_SECOND = 50;
-
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
 
     static {
@@ -218,7 +215,7 @@ public final class DistributedSuite implements AutoCloseable {
 
     /** Starts sending requests to the nodes through the gateway. */
     OpenLoopLoad startLoad() {
-        return OpenLoopLoad.start(gateway(), REQUESTS_PER_SECOND);
+        return OpenLoopLoad.start(gateway());
     }
 
     /** Returns how many times the deployer has restarted each node. */

@@ -45,7 +45,7 @@ class AlertsIT {
     private static final int SERVERS = 100;
 
     /** Tolerates the delays that three observers of 1,000 nodes cause on two cores. */
-    private static final Map<String, String> CHECK = Map.of("path", "/", "interval", "8s", "timeout", "6s");
+    private static final Map<String, String> CHECK = Map.of("path", "/", "interval", "4s", "timeout", "3s");
 
     /** Longer than the pending period of {@code NODE_DOWN}, so that an alert that is not suppressed would arrive. */
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(40);

@@ -19,9 +19,9 @@ import tools.jackson.databind.json.JsonMapper;
 class ControlPlaneLossIT {
 
     /** Timeout for all five control services to restart at once. Each needs about 30 s of two loaded cores. */
-    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Requests per second. Starting JVMs leave the gateway, which may be cold, a fraction of a core. */
+    /** Requests per second. Five starting JVMs leave the gateway, which may be cold, a fraction of a core. */
     private static final int RATE_DURING_RESTART = 50;
 
     private final RunningQuickstart quickstart;
@@ -34,7 +34,7 @@ class ControlPlaneLossIT {
 
     @Test
     void killingEachControlServiceInTurnFailsNoRequest() throws Exception {
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart.gateway(), RATE_DURING_RESTART)) {
+        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
             for (String service : ControlServices.NAMES) {
                 long before = quickstart.pid(service).orElseThrow();
                 quickstart.kill(service);

@@ -25,8 +25,8 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     // The load is light, so that a two-core machine can also start a dozen containers.
-    private static final int REQUESTS_PER_SECOND = 25;
-    private static final Duration WRITE_INTERVAL = Duration.ofMillis(50);
+    private static final int REQUESTS_PER_SECOND = 50;
+    private static final Duration WRITE_INTERVAL = Duration.ofMillis(5);
 
     DatabaseControl database() {
         return new DatabaseControl(control);

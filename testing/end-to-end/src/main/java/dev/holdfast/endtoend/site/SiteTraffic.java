@@ -37,10 +37,10 @@ import tools.jackson.databind.JsonNode;
 public final class SiteTraffic implements AutoCloseable {
 
     private static final String USER = "traffic";
-    private static final int HTTP_RATE = 5;
-    private static final Duration GATEWAY_INTERVAL = Duration.ofMillis(100);
-    private static final Duration DIRECT_INTERVAL = Duration.ofMillis(200);
-    private static final Duration API_INTERVAL = Duration.ofSeconds(3);
+    private static final int HTTP_RATE = 20;
+    private static final Duration GATEWAY_INTERVAL = Duration.ofMillis(50);
+    private static final Duration DIRECT_INTERVAL = Duration.ofMillis(100);
+    private static final Duration API_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RECONNECT_DELAY = Duration.ofMillis(200);
     private static final Duration RESUME_TIMEOUT = Duration.ofMinutes(1);
 
