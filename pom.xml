@@ -20,9 +20,10 @@
   <modules>
     <module>testing/support</module>
     <module>shared-model</module>
+    <module>platform/runtime</module>
     <module>platform/web</module>
     <module>platform/core</module>
-    <module>service-discovery</module>
+    <module>platform/discovery</module>
     <module>gateway-service</module>
     <module>node-agent</module>
     <module>failover-service</module>
@@ -136,6 +137,11 @@
       </dependency>
       <dependency>
         <groupId>dev.holdfast</groupId>
+        <artifactId>platform-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
         <artifactId>platform-web</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -160,7 +166,7 @@
       </dependency>
       <dependency>
         <groupId>dev.holdfast</groupId>
-        <artifactId>service-discovery</artifactId>
+        <artifactId>platform-discovery</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,11 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>shared-model</artifactId>
+      <artifactId>platform-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>service-discovery</artifactId>
+      <artifactId>platform-discovery</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.cloud</groupId>

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>service-discovery</artifactId>
+      <artifactId>platform-discovery</artifactId>
     </dependency>
     <dependency>
       <groupId>io.projectreactor.netty</groupId>

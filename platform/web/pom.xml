@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>shared-model</artifactId>
+      <artifactId>platform-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

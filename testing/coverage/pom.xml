@@ -22,6 +22,11 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
+      <artifactId>platform-runtime</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
       <artifactId>platform-web</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -32,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>service-discovery</artifactId>
+      <artifactId>platform-discovery</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

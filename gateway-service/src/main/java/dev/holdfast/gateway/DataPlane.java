@@ -36,7 +36,7 @@ import dev.holdfast.gateway.tls.TlsSettings;
 import dev.holdfast.gateway.transport.ClientPipelineConfigurer;
 import dev.holdfast.gateway.warmup.WarmUp;
 import dev.holdfast.gateway.warmup.WarmUpSettings;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.client.CredentialsConfiguration;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import dev.holdfast.gateway.shutdown.ShutdownSettings;
+import dev.holdfast.platform.client.CredentialsConfiguration;
 import java.time.Duration;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;

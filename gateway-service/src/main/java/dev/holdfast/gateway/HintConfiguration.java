@@ -1,14 +1,14 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
-import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.hints.HintSettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.tls.InternalClients;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.platform.discovery.ServiceId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Optional;

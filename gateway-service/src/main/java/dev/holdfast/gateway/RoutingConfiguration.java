@@ -1,9 +1,6 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
@@ -25,6 +22,9 @@ import dev.holdfast.gateway.snapshot.SnapshotWriter;
 import dev.holdfast.gateway.tcp.TcpProxy;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

@@ -1,12 +1,12 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.tcp.TcpProxy;
 import dev.holdfast.gateway.tcp.TcpSettings;
 import dev.holdfast.gateway.tcp.route.ListenerPlan.UnservedListener;
+import dev.holdfast.platform.client.Credentials;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Set;

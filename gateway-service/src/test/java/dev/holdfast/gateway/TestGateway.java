@@ -1,6 +1,5 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.feed.FeedTransport;
@@ -21,6 +20,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;

@@ -1,6 +1,5 @@
 package dev.holdfast.agent;
 
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
@@ -12,6 +11,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.net.URI;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agent.artifact.FileServer;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.api.host.InstanceReport.State;
@@ -14,6 +13,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.port.PortCheck;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.OrphanedProcesses;
@@ -117,7 +117,7 @@ public final class Quickstart {
         Path home = Path.of(Objects.requireNonNull(
                 System.getProperty(HOME_PROPERTY), "start the quickstart with the ./quickstart script"));
         ProgressPrinter progress = new ProgressPrinter(System.err, System::nanoTime);
-        DataDirectory data = DataDirectory.open(
+        QuickstartDirectory data = QuickstartDirectory.open(
                 Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(layout.defaultDirectory())));
         OrphanedProcesses.stop(data, progress::print);
         Optional<String> busy = PortCheck.findBusy(ports);

@@ -1,9 +1,9 @@
 package dev.holdfast.quickstart;
 
 import dev.holdfast.quickstart.control.ControlApiClient;
-import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseCluster;
 import dev.holdfast.quickstart.database.DatabaseNodes;
@@ -53,7 +53,7 @@ final class QuickstartStack {
     private static final String CONTROL_URL_FILE = "control-url";
 
     private final Path home;
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Ports ports;
     private final Layout layout;
     private final Secrets secrets;
@@ -78,7 +78,7 @@ final class QuickstartStack {
      */
     QuickstartStack(
             Path home,
-            DataDirectory data,
+            QuickstartDirectory data,
             Ports ports,
             Layout layout,
             Supplier<String> newSecret,

@@ -3,7 +3,6 @@ package dev.holdfast.region;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
@@ -14,6 +13,7 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.postgres.PostgresForTests;

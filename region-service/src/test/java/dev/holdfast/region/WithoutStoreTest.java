@@ -2,7 +2,7 @@ package dev.holdfast.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,7 +3,7 @@ package dev.holdfast.benchmarks.alone;
 import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.postgres.EmbeddedStore;
 import dev.holdfast.quickstart.process.Jvm;
@@ -43,7 +43,7 @@ public final class StandaloneGateway implements AutoCloseable {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int port = FreePort.find();
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final ProcessSupervisor supervisor;
     private final PostgresForTests.Database database;
     private final PostgresStoreFixture store;
@@ -51,7 +51,10 @@ public final class StandaloneGateway implements AutoCloseable {
     private final ProcessDefinition process;
 
     private StandaloneGateway(
-            DataDirectory data, ProcessSupervisor supervisor, Map<String, String> database, List<String> options) {
+            QuickstartDirectory data,
+            ProcessSupervisor supervisor,
+            Map<String, String> database,
+            List<String> options) {
         this.data = data;
         this.supervisor = supervisor;
         this.database = new PostgresForTests.Database(
@@ -71,7 +74,7 @@ public final class StandaloneGateway implements AutoCloseable {
      */
     public static StandaloneGateway prepare(Path directory, String... options)
             throws IOException, InterruptedException, ProcessFailedException, SQLException {
-        DataDirectory data = DataDirectory.open(directory);
+        QuickstartDirectory data = QuickstartDirectory.open(directory);
         ProcessSupervisor supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
         Secrets secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());

@@ -2,7 +2,7 @@ package dev.holdfast.benchmarks.fleet;
 
 import dev.holdfast.benchmarks.Build;
 import dev.holdfast.quickstart.control.ControlApiClient;
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.postgres.EmbeddedStore;
 import dev.holdfast.quickstart.process.Jvm;
@@ -52,14 +52,14 @@ final class Fleet implements AutoCloseable {
     private final Map<String, URI> urls = new HashMap<>();
     private final List<List<SimulatedNode>> clusters = new ArrayList<>();
     private final Build build;
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final ProcessSupervisor supervisor;
     private final Secrets secrets;
     private Map<String, String> store = Map.of();
 
     Fleet(Build build, Path directory) throws IOException {
         this.build = build;
-        data = DataDirectory.open(directory);
+        data = QuickstartDirectory.open(directory);
         supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
         secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());

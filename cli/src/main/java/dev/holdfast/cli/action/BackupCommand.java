@@ -1,7 +1,7 @@
 package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
-import dev.holdfast.cli.api.RepositoryName;
+import dev.holdfast.cli.api.RepositoryParameter;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.resource.ResourceKind;
@@ -32,7 +32,7 @@ public final class BackupCommand extends StartCommand {
     private boolean cascade;
 
     @Option(names = "--repository", paramLabel = "WHICH", description = "first (default) or second.")
-    private @Nullable RepositoryName repository;
+    private @Nullable RepositoryParameter repository;
 
     private enum Type {
         FULL,

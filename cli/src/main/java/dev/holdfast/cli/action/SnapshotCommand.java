@@ -1,7 +1,7 @@
 package dev.holdfast.cli.action;
 
 import dev.holdfast.cli.api.ApiPath;
-import dev.holdfast.cli.api.RepositoryName;
+import dev.holdfast.cli.api.RepositoryParameter;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.session.Session;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class SnapshotCommand extends StartCommand {
     private boolean delete;
 
     @Option(names = "--repository", paramLabel = "WHICH", description = "first (default) or second.")
-    private @Nullable RepositoryName repository;
+    private @Nullable RepositoryParameter repository;
 
     public SnapshotCommand(Session session) {
         super(session);

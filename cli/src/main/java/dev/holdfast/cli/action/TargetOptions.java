@@ -1,6 +1,6 @@
 package dev.holdfast.cli.action;
 
-import dev.holdfast.cli.api.RepositoryName;
+import dev.holdfast.cli.api.RepositoryParameter;
 import dev.holdfast.cli.output.Json;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class TargetOptions {
             names = "--repository",
             paramLabel = "WHICH",
             description = "first or second. Default: the better one for a restore, and first for a verification.")
-    private @Nullable RepositoryName repository;
+    private @Nullable RepositoryParameter repository;
 
     /** Returns the target of a request, with null for each option that is not set. */
     ObjectNode toJson() {

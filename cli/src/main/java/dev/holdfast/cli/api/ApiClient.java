@@ -47,12 +47,12 @@ public final class ApiClient {
     private static final String UNKNOWN_OUTCOME =
             "\n  The change may have been applied. Check `holdfast events` before you repeat it.";
 
-    private final Endpoint endpoint;
+    private final ControlEndpoint endpoint;
     private final Optional<SSLSocketFactory> sockets;
     private final Supplier<String> newIdempotencyKey;
 
     /** @param sockets verifies an HTTPS server; empty for the JDK's certificate authorities */
-    public ApiClient(Endpoint endpoint, Optional<SSLSocketFactory> sockets, Supplier<String> newIdempotencyKey) {
+    public ApiClient(ControlEndpoint endpoint, Optional<SSLSocketFactory> sockets, Supplier<String> newIdempotencyKey) {
         this.endpoint = endpoint;
         this.sockets = sockets;
         this.newIdempotencyKey = newIdempotencyKey;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.resource;
 
 import dev.holdfast.cli.api.ApiPath;
-import dev.holdfast.cli.api.RepositoryName;
+import dev.holdfast.cli.api.RepositoryParameter;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.output.Column;
 import dev.holdfast.cli.output.Json;
@@ -47,7 +47,7 @@ public final class GetCommand implements Runnable {
             names = "--repository",
             paramLabel = "WHICH",
             description = "List the backups or snapshots in the first (default) or second repository.")
-    private @Nullable RepositoryName repository;
+    private @Nullable RepositoryParameter repository;
 
     @Option(names = "--region", paramLabel = "ID", description = "List only those of this region.")
     private @Nullable String region;
@@ -152,7 +152,7 @@ public final class GetCommand implements Runnable {
                 .get(ResourceKind.CLUSTER.path(clusterId, "backups"))
                 .asObject();
         status.path("problems").forEach(problem -> session.terminal().note("warning: " + problem.asString()));
-        if (repository == RepositoryName.SECOND) {
+        if (repository == RepositoryParameter.SECOND) {
             if (!status.hasNonNull("secondRepository")) {
                 throw CommandException.usage("cluster " + clusterId + " has no second repository");
             }

@@ -2,7 +2,7 @@ package dev.holdfast.cli.session;
 
 import dev.holdfast.cli.api.ApiClient;
 import dev.holdfast.cli.api.CertificateAuthorities;
-import dev.holdfast.cli.api.Endpoint;
+import dev.holdfast.cli.api.ControlEndpoint;
 import dev.holdfast.cli.api.LocalQuickstart;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
@@ -78,7 +78,7 @@ public final class Session {
      */
     public synchronized ApiClient api() {
         if (api == null) {
-            Endpoint endpoint = selectEndpoint();
+            ControlEndpoint endpoint = selectEndpoint();
             terminal().mask(endpoint.token());
             Optional<SSLSocketFactory> sockets = Optional.ofNullable(authoritiesFile)
                     .or(() -> environment.variable(CA_VARIABLE).map(Path::of))
@@ -90,24 +90,24 @@ public final class Session {
     }
 
     /** A quickstart's token is sent only to that quickstart. */
-    private Endpoint selectEndpoint() {
+    private ControlEndpoint selectEndpoint() {
         if (quickstartDirectory != null) {
             LocalQuickstart quickstart = requireQuickstart(quickstartDirectory);
-            return new Endpoint(quickstart.server(), tokenFromOption().orElseGet(quickstart::adminToken));
+            return new ControlEndpoint(quickstart.server(), tokenFromOption().orElseGet(quickstart::adminToken));
         }
         Optional<String> token = tokenFromOption()
                 .or(() -> environment.variable(TOKEN_VARIABLE))
                 .or(() -> environment.variable(TOKEN_FILE_VARIABLE).map(file -> readToken(Path.of(file))));
         Optional<String> url = Optional.ofNullable(server).or(() -> environment.variable(SERVER_VARIABLE));
         if (url.isPresent()) {
-            return new Endpoint(
+            return new ControlEndpoint(
                     url.get(),
                     token.orElseThrow(() -> CommandException.usage(
                             "a token is required; set " + TOKEN_VARIABLE + " or use --token-file")));
         }
         LocalQuickstart quickstart = findQuickstart();
         terminal().note("Using the quickstart in " + quickstart.directory());
-        return new Endpoint(quickstart.server(), token.orElseGet(quickstart::adminToken));
+        return new ControlEndpoint(quickstart.server(), token.orElseGet(quickstart::adminToken));
     }
 
     private LocalQuickstart requireQuickstart(Path directory) {

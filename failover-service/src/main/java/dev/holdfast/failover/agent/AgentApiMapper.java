@@ -1,12 +1,13 @@
 package dev.holdfast.failover.agent;
 
+import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresRole;
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.postgres.Lsn;
@@ -22,29 +23,30 @@ final class AgentApiMapper {
 
     private AgentApiMapper() {}
 
-    static AgentReport toReport(dev.holdfast.api.agent.AgentReport source, AgentReport.Freshness freshness) {
-        return new AgentReport(
+    static NodeObservation toReport(AgentReport source, NodeObservation.Freshness freshness) {
+        return new NodeObservation(
                 source.node(),
                 source.acceptedToken(),
                 toPostgresState(source),
                 source.role().filter(PostgresRole.PRIMARY::equals).isPresent() ? Role.PRIMARY : Role.STANDBY,
                 source.promotable(),
-                new AgentReport.WalEnd(
+                new NodeObservation.WalEnd(
                         source.stoppedCleanly() && source.position().isPresent(),
                         source.position().orElse(UNKNOWN_POSITION),
                         source.forkedAt().orElse(Lsn.ZERO),
                         source.replayed()),
                 source.upstream(),
                 source.sender()
-                        .map(sender -> new AgentReport.Sender(sender.effective(), sender.since(), sender.flushed())),
-                new AgentReport.Clock(source.instance(), source.uptime()),
+                        .map(sender ->
+                                new NodeObservation.Sender(sender.effective(), sender.since(), sender.flushed())),
+                new NodeObservation.Clock(source.instance(), source.uptime()),
                 source.exposure(),
-                new AgentReport.MaintenanceState(
+                new NodeObservation.MaintenanceState(
                         source.clonedBy(), source.lastRestartId(), source.parameters(), Set.copyOf(source.slots())),
                 freshness);
     }
 
-    private static Postgres toPostgresState(dev.holdfast.api.agent.AgentReport source) {
+    private static Postgres toPostgresState(AgentReport source) {
         return switch (source.state()) {
             case ABSENT -> Postgres.ABSENT;
             case STOPPED -> Postgres.STOPPED;

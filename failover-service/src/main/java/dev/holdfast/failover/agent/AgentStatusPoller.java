@@ -1,16 +1,17 @@
 package dev.holdfast.failover.agent;
 
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReportUpdate;
-import dev.holdfast.client.CallFailures;
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.platform.client.CallFailures;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -79,7 +80,7 @@ public final class AgentStatusPoller implements AutoCloseable {
      *
      * @param requestedAt the earliest time at which the report can have been created
      */
-    private record ReceivedReport(dev.holdfast.api.agent.AgentReport report, long requestedAt) {
+    private record ReceivedReport(AgentReport report, long requestedAt) {
 
         boolean isNewerThan(ReceivedReport other) {
             return report.instance().equals(other.report.instance())
@@ -163,9 +164,9 @@ public final class AgentStatusPoller implements AutoCloseable {
     }
 
     /** Returns the latest report of each agent that has ever responded. */
-    public Map<NodeId, AgentReport> reports() {
+    public Map<NodeId, NodeObservation> reports() {
         long now = nanoClock.getAsLong();
-        Map<NodeId, AgentReport> reports = new HashMap<>();
+        Map<NodeId, NodeObservation> reports = new HashMap<>();
         latestReports.forEach((node, newest) -> {
             NodePoller poller = pollers.get(node);
             boolean overdue = poller == null || poller.pending.isOverdue(now);
@@ -210,7 +211,7 @@ public final class AgentStatusPoller implements AutoCloseable {
     }
 
     /** Records a report from the response to a request that was sent at {@code requestedAt}. */
-    void recordReport(dev.holdfast.api.agent.AgentReport report, long requestedAt) {
+    void recordReport(AgentReport report, long requestedAt) {
         if (!pollers.containsKey(report.node()) || !report.cluster().equals(cluster)) {
             log.warn(
                     "Ignoring an unexpected agent report in cluster {}: it is for node {} of cluster {}",
@@ -232,8 +233,7 @@ public final class AgentStatusPoller implements AutoCloseable {
         }
     }
 
-    private static boolean isSignificantChange(
-            dev.holdfast.api.agent.AgentReport before, dev.holdfast.api.agent.AgentReport after) {
+    private static boolean isSignificantChange(AgentReport before, AgentReport after) {
         return before.state() != after.state()
                 || !before.role().equals(after.role())
                 || !before.acceptedToken().equals(after.acceptedToken())
@@ -383,7 +383,7 @@ public final class AgentStatusPoller implements AutoCloseable {
         private final class UpdateRecorder implements Consumer<ReportUpdate> {
 
             private final long requestedAt;
-            private Optional<dev.holdfast.api.agent.AgentReport> previous = Optional.empty();
+            private Optional<AgentReport> previous = Optional.empty();
 
             private UpdateRecorder(long requestedAt) {
                 this.requestedAt = requestedAt;
@@ -392,7 +392,7 @@ public final class AgentStatusPoller implements AutoCloseable {
             @Override
             public void accept(ReportUpdate update) {
                 previous = update.report().or(() -> previous);
-                dev.holdfast.api.agent.AgentReport report = previous.filter(known ->
+                AgentReport report = previous.filter(known ->
                                 known.node().equals(node) && known.cluster().equals(cluster))
                         .orElseThrow(() -> new RestClientException("the stream has no report of this node"));
                 ReceivedReport latest = latestReports.get(node);
@@ -445,7 +445,7 @@ public final class AgentStatusPoller implements AutoCloseable {
                     .filter(_ -> !refresh)
                     .map(newest -> newest.report().state());
             try {
-                dev.holdfast.api.agent.AgentReport report = requestState(known, state, hold);
+                AgentReport report = requestState(known, state, hold);
                 if (closed.getCount() == 0) {
                     return;
                 }
@@ -472,8 +472,7 @@ public final class AgentStatusPoller implements AutoCloseable {
             }
         }
 
-        private dev.holdfast.api.agent.AgentReport requestState(
-                long knownEpoch, Optional<PostgresState> knownState, Duration hold) {
+        private AgentReport requestState(long knownEpoch, Optional<PostgresState> knownState, Duration hold) {
             boolean idle = hold.compareTo(interval) > 0;
             try {
                 return (idle ? clientFactory.clientFor(address, IDLE_POLL_TIMEOUT) : agent)
@@ -520,7 +519,7 @@ public final class AgentStatusPoller implements AutoCloseable {
             Thread.ofVirtual().name("agent-poll-" + node).start(() -> {
                 long requestedAt = nanoClock.getAsLong();
                 try {
-                    dev.holdfast.api.agent.AgentReport report = requestState(epoch.get(), Optional.empty(), interval);
+                    AgentReport report = requestState(epoch.get(), Optional.empty(), interval);
                     if (closed.getCount() > 0 && report.node().equals(node)) {
                         recordReport(report, requestedAt);
                         onChange.run();

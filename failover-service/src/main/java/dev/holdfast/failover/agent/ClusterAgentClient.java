@@ -4,11 +4,11 @@ import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
-import dev.holdfast.client.CallFailures;
-import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
+import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.CallFailures;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -124,7 +124,7 @@ public final class ClusterAgentClient {
     }
 
     /** Converts reports that have just been received to the type that the decider uses. */
-    public Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> toDecisionReports(
+    public Map<NodeId, dev.holdfast.failover.promotion.model.NodeObservation> toDecisionReports(
             Map<NodeId, AgentReport> reports) {
         return toDecisionReports(new StatusResponses(reports, Map.of(), nanoClock.getAsLong()));
     }
@@ -135,9 +135,10 @@ public final class ClusterAgentClient {
     }
 
     /** Converts the responses to the report type that the decider uses. */
-    public Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> toDecisionReports(StatusResponses responses) {
+    public Map<NodeId, dev.holdfast.failover.promotion.model.NodeObservation> toDecisionReports(
+            StatusResponses responses) {
         Freshness freshness = new Freshness(ageOf(responses), false);
-        Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> reports = new HashMap<>();
+        Map<NodeId, dev.holdfast.failover.promotion.model.NodeObservation> reports = new HashMap<>();
         responses.reports().forEach((node, report) -> reports.put(node, AgentApiMapper.toReport(report, freshness)));
         return reports;
     }

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.agent;
 
 import dev.holdfast.failover.driver.ClusterDriver;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -42,7 +42,7 @@ public final class PostgresDriver implements ClusterDriver {
     }
 
     @Override
-    public Map<NodeId, AgentReport> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
+    public Map<NodeId, NodeObservation> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
         return statusPoller.reports();
     }
 

@@ -1,12 +1,12 @@
 package dev.holdfast.failover.backup;
 
 import dev.holdfast.api.backup.BackupAgentApi;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.job.StepCalls;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.operation.OperationScheduler;
 import dev.holdfast.platform.operation.OperationTypes;
 import dev.holdfast.platform.reconciler.Controller;

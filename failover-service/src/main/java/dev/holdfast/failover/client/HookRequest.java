@@ -1,6 +1,6 @@
 package dev.holdfast.failover.client;
 
-import dev.holdfast.client.CallFailures;
+import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.web.WriteRequest;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,6 @@ package dev.holdfast.failover.config;
 
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.agent.ReportStream;
@@ -17,6 +15,8 @@ import dev.holdfast.failover.spare.SpareReconciler;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;

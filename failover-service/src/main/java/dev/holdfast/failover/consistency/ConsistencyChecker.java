@@ -2,7 +2,6 @@ package dev.holdfast.failover.consistency;
 
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;
-import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult.Outcome;
 import dev.holdfast.model.id.ClusterId;
@@ -11,6 +10,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.platform.client.CallFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.consistency;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.WalPosition;
@@ -26,15 +26,15 @@ public record MemberState(
         boolean following) {
 
     /** Derives the state of a node. The report must be fresh, or else empty. */
-    public static MemberState of(NodeId node, HealthStatus health, Optional<AgentReport> report, NodeId primary) {
+    public static MemberState of(NodeId node, HealthStatus health, Optional<NodeObservation> report, NodeId primary) {
         return new MemberState(
                 node,
                 health,
-                report.map(AgentReport::postgres),
-                report.map(AgentReport::role),
-                report.map(AgentReport::position).filter(position -> position.timeline() > 0),
+                report.map(NodeObservation::postgres),
+                report.map(NodeObservation::role),
+                report.map(NodeObservation::position).filter(position -> position.timeline() > 0),
                 report.filter(status -> status.postgres() == Postgres.RUNNING && status.role() == Role.STANDBY)
-                        .flatMap(AgentReport::upstream)
+                        .flatMap(NodeObservation::upstream)
                         .filter(primary::equals)
                         .isPresent());
     }

@@ -2,7 +2,6 @@ package dev.holdfast.failover.drill;
 
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.RegionTrafficApi;
-import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.drill.decision.DrillPlanner;
 import dev.holdfast.failover.drplan.PlanActions;
 import dev.holdfast.failover.drplan.ReadinessAssessor;
@@ -12,6 +11,7 @@ import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.store.StateView;
 import java.util.ArrayList;
 import java.util.HashMap;

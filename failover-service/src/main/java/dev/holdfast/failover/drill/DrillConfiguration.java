@@ -1,10 +1,6 @@
 package dev.holdfast.failover.drill;
 
 import dev.holdfast.api.gateway.RegionTrafficApi;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.failover.drill.decision.DrillPlanner;
 import dev.holdfast.failover.drplan.CallRunner;
 import dev.holdfast.failover.drplan.PlanActions;
@@ -12,6 +8,10 @@ import dev.holdfast.failover.drplan.PlanCache;
 import dev.holdfast.failover.drplan.ReadinessAssessor;
 import dev.holdfast.failover.drplan.decision.Restores;
 import dev.holdfast.failover.maintenance.OperationSettings;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.operation.OperationScheduler;
 import dev.holdfast.platform.operation.OperationTypes;
 import dev.holdfast.platform.reconciler.Controller;

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.driver;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -27,7 +27,7 @@ public interface ClusterDriver extends AutoCloseable {
     void track(ClusterSnapshot snapshot, Optional<PrimaryRecord> record);
 
     /** Returns the last known state of the nodes. Must not query them, because it runs in store transactions. */
-    Map<NodeId, AgentReport> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record);
+    Map<NodeId, NodeObservation> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record);
 
     /** Returns whether a missing report means that the node is unreachable, rather than not yet polled. */
     boolean hasPolledAllNodes();

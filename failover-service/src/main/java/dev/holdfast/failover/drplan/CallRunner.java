@@ -1,9 +1,9 @@
 package dev.holdfast.failover.drplan;
 
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.drplan.decision.CallResult;
 import dev.holdfast.failover.drplan.decision.PlanCall;
+import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.store.StoreException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,5 @@
 package dev.holdfast.failover.drplan;
 
-import dev.holdfast.api.openapi.OpenApiConfiguration;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
-import dev.holdfast.client.ServiceReplicas;
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.failover.backup.BackupQueries;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.drplan.decision.PlanRun;
@@ -13,6 +7,12 @@ import dev.holdfast.failover.drplan.decision.Restores;
 import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.maintenance.OperationSettings;
 import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.client.ServiceReplicas;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceId;
+import dev.holdfast.platform.openapi.OpenApiConfiguration;
 import dev.holdfast.platform.operation.OperationTypes;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;

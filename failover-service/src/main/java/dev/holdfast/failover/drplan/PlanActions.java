@@ -1,6 +1,5 @@
 package dev.holdfast.failover.drplan;
 
-import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.client.HookRequest;
 import dev.holdfast.failover.drplan.decision.CallResult;
@@ -11,6 +10,7 @@ import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.maintenance.PrimaryRequests;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.platform.client.ServiceReplicas;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.operation.Operation;
 import java.util.Map;

@@ -1,8 +1,6 @@
 package dev.holdfast.failover.drplan;
 
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.client.CallFailures;
-import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.failover.drplan.decision.ReadinessRules;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
@@ -13,6 +11,8 @@ import dev.holdfast.failover.drplan.model.DrPlanReadiness.Status;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.client.ServiceReplicas;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import java.util.ArrayList;

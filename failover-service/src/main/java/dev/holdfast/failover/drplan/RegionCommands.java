@@ -5,17 +5,17 @@ import dev.holdfast.api.RoutingControlRequest;
 import dev.holdfast.api.RoutingControlView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.access.OnBehalfOf;
-import dev.holdfast.client.CallHeaders;
-import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.failover.drplan.RegionServiceApi.EvacuationStatus;
 import dev.holdfast.failover.drplan.decision.CallResult;
-import dev.holdfast.failover.drplan.decision.ControlSetting;
 import dev.holdfast.failover.drplan.decision.RegionStatus;
+import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.decision.Runbook;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.platform.client.CallHeaders;
+import dev.holdfast.platform.client.ServiceReplicas;
 import dev.holdfast.platform.web.WriteRequest;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +34,7 @@ import org.springframework.http.ResponseEntity;
  */
 public record RegionCommands(ServiceReplicas<RegionServiceApi> service, String key, String onBehalfOf, String reason) {
 
-    CallResult setControl(RoutingControlId id, ControlSetting setting, Revision expected) {
+    CallResult setControl(RoutingControlId id, RoutingControlState setting, Revision expected) {
         RoutingControlRequest request =
                 new RoutingControlRequest(setting.state(), setting.reducedShare(), Optional.of(reason));
         return write("control", Optional.of(VersionTag.of(expected)), api -> {
@@ -78,7 +78,7 @@ public record RegionCommands(ServiceReplicas<RegionServiceApi> service, String k
                 .map(id -> service.call(api -> api.evacuation(id)))
                 .filter(found -> found.reason().equals(Optional.of(reason)))
                 .orElse(null);
-        ControlSetting setting = ControlSetting.of(control);
+        RoutingControlState setting = RoutingControlState.of(control);
         if (evacuation == null) {
             return CallResult.succeeded("No evacuation of this drill is in progress.");
         }
@@ -95,7 +95,7 @@ public record RegionCommands(ServiceReplicas<RegionServiceApi> service, String k
             return changeEvacuation(evacuation, "abort");
         }
         if (immediately) {
-            setControl(control.id(), ControlSetting.ON, control.version());
+            setControl(control.id(), RoutingControlState.ON, control.version());
         } else if (evacuation.phase().equals("EVACUATED")) {
             return changeEvacuation(evacuation, "failback");
         }

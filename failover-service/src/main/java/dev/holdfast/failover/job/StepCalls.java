@@ -1,6 +1,6 @@
 package dev.holdfast.failover.job;
 
-import dev.holdfast.client.CallFailures;
+import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.operation.OperationHandler;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;

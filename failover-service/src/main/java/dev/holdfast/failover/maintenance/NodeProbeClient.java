@@ -1,9 +1,9 @@
 package dev.holdfast.failover.maintenance;
 
 import dev.holdfast.api.NodeProbeApi;
-import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.failover.maintenance.decision.Action;
 import dev.holdfast.model.health.ProbeResult;
+import dev.holdfast.platform.client.ServiceReplicas;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.maintenance;
 
-import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.client.HookRequest;
 import dev.holdfast.failover.maintenance.decision.Action;
 import dev.holdfast.failover.maintenance.decision.OperationObservations.RestartResult;
+import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.web.WriteRequest;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.holdfast.failover.primary;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.replication.ClusterPrimary;
 import java.time.Duration;
@@ -40,7 +40,7 @@ record IdleDecision(ClusterPrimary stored, PrimaryDecisionInput input) {
                                 .isEmpty());
     }
 
-    private static boolean isSame(AgentReport before, AgentReport after) {
+    private static boolean isSame(NodeObservation before, NodeObservation after) {
         return before.clock().instance().equals(after.clock().instance())
                 && before.equals(after.withClock(before.clock()).withFreshness(before.freshness()));
     }

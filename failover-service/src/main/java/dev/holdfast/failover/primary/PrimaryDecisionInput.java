@@ -2,10 +2,10 @@ package dev.holdfast.failover.primary;
 
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.promotion.BootstrapDecision;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.HealthStatus;
@@ -46,7 +46,7 @@ import java.util.Optional;
 public record PrimaryDecisionInput(
         Instant now,
         ClusterSnapshot cluster,
-        Map<NodeId, AgentReport> reports,
+        Map<NodeId, NodeObservation> reports,
         Optional<WriteVerification> verification,
         Optional<ClusterPrimary.Pause> globalPause,
         Optional<OperatorRequest> request,
@@ -57,7 +57,8 @@ public record PrimaryDecisionInput(
         implements PrimaryDecisionInputBuilder.With {
 
     /** Builds the input from the store and the given reports. */
-    public static PrimaryDecisionInput of(StateView view, ClusterSnapshot cluster, Map<NodeId, AgentReport> reports) {
+    public static PrimaryDecisionInput of(
+            StateView view, ClusterSnapshot cluster, Map<NodeId, NodeObservation> reports) {
         return new PrimaryDecisionInput(
                 view.now(),
                 cluster,

@@ -6,10 +6,10 @@ import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.pooler.PoolerPauser;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.FailoverDecider;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.report.FailoverSignals;
 import dev.holdfast.model.id.ClusterId;
@@ -263,7 +263,7 @@ final class PrimarySupervisor implements AutoCloseable {
                 && stored.scheduled().isEmpty()
                 && input.reports().size() == input.cluster().nodes().size()
                 && input.reports().values().stream()
-                        .allMatch(report -> report.postgres() == AgentReport.Postgres.RUNNING
+                        .allMatch(report -> report.postgres() == NodeObservation.Postgres.RUNNING
                                 && !report.freshness().overdue()
                                 && report.age()
                                                 .compareTo(

@@ -1,10 +1,10 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -61,7 +61,7 @@ public sealed interface BootstrapDecision {
             Instant now,
             FailoverPolicy policy,
             List<Member> members,
-            Map<NodeId, AgentReport> reports,
+            Map<NodeId, NodeObservation> reports,
             Map<NodeId, HealthStatus> verdicts) {
         Duration freshness = policy.timing().freshness();
         List<NodeId> unreachable = members.stream()
@@ -71,7 +71,7 @@ public sealed interface BootstrapDecision {
         if (members.isEmpty() || !unreachable.isEmpty()) {
             return new Wait("bootstrap requires a response from every node's agent; unreachable: " + unreachable);
         }
-        List<AgentReport> withData = members.stream()
+        List<NodeObservation> withData = members.stream()
                 .map(member -> reports.get(member.id()))
                 .filter(report -> report.postgres() != Postgres.ABSENT)
                 .toList();
@@ -92,15 +92,15 @@ public sealed interface BootstrapDecision {
                     .<BootstrapDecision>map(member -> new Create(member.id(), highestToken(reports.values())))
                     .orElse(new Wait("every node is tagged nofailover or out of service"));
         }
-        List<AgentReport> primaries = withData.stream()
+        List<NodeObservation> primaries = withData.stream()
                 .filter(report -> report.role() == Role.PRIMARY)
                 .toList();
         if (primaries.size() != 1) {
             return new Wait("exactly one of the nodes that have a database must be a primary (found "
-                    + primaries.stream().map(AgentReport::node).toList() + ")");
+                    + primaries.stream().map(NodeObservation::node).toList() + ")");
         }
-        AgentReport primary = primaries.getFirst();
-        Optional<AgentReport> ahead =
+        NodeObservation primary = primaries.getFirst();
+        Optional<NodeObservation> ahead =
                 withData.stream().filter(standby -> isAhead(standby, primary)).findFirst();
         if (ahead.isPresent()) {
             return new Wait(ahead.get().node() + " is at " + ahead.get().position() + ", ahead of the primary "
@@ -118,7 +118,7 @@ public sealed interface BootstrapDecision {
                 initialRecord(now, policy, members, primary, nextToken(reports.values())), Optional.empty()));
     }
 
-    private static boolean hasPrimaryData(AgentReport report) {
+    private static boolean hasPrimaryData(NodeObservation report) {
         return report.role() == Role.PRIMARY && !report.conditions().has(NodeProblem.Type.DATA_MISSING);
     }
 
@@ -130,10 +130,10 @@ public sealed interface BootstrapDecision {
             Instant now,
             FailoverPolicy policy,
             List<Member> members,
-            Map<NodeId, AgentReport> reports,
+            Map<NodeId, NodeObservation> reports,
             Map<NodeId, HealthStatus> verdicts) {
         // The declaration may be as old as the record, and lack the node that has replaced a stopped primary.
-        for (AgentReport report : reports.values()) {
+        for (NodeObservation report : reports.values()) {
             Optional<NodeId> undeclared = report.upstream()
                     .filter(upstream -> members.stream().map(Member::id).noneMatch(upstream::equals));
             if (undeclared.isPresent()) {
@@ -143,7 +143,7 @@ public sealed interface BootstrapDecision {
         }
         return switch (decide(now, policy, members, reports, verdicts)) {
             case Start stopped -> {
-                AgentReport primary = Objects.requireNonNull(reports.get(stopped.node()));
+                NodeObservation primary = Objects.requireNonNull(reports.get(stopped.node()));
                 yield primary.wal().stoppedCleanly()
                         ? new Adopt(initialRecord(now, policy, members, primary, nextToken(reports.values())))
                         : new Wait("the timeline on which " + stopped.node()
@@ -159,7 +159,7 @@ public sealed interface BootstrapDecision {
      * Returns whether a standby has WAL that the primary lacks, because a later primary was lost or this one was rolled
      * back. Following the primary would discard that WAL. A running primary advances, so its report must not be older.
      */
-    private static boolean isAhead(AgentReport standby, AgentReport primary) {
+    private static boolean isAhead(NodeObservation standby, NodeObservation primary) {
         boolean isPositionKnown = primary.isPrimary() || primary.wal().stoppedCleanly();
         if (!isPositionKnown
                 || standby.role() != Role.STANDBY
@@ -174,16 +174,16 @@ public sealed interface BootstrapDecision {
     }
 
     /** Returns a token that every agent accepts. Using it does not increase it, so commands can be repeated. */
-    static FencingToken highestToken(Collection<AgentReport> reports) {
+    static FencingToken highestToken(Collection<NodeObservation> reports) {
         return reports.stream()
-                .map(AgentReport::acceptedToken)
+                .map(NodeObservation::acceptedToken)
                 .filter(acceptedToken -> acceptedToken.compareTo(FIRST_TOKEN) > 0)
                 .max(Comparator.naturalOrder())
                 .orElse(FIRST_TOKEN);
     }
 
     /** Returns a token that supersedes all commands that the agents accepted under a previous record. */
-    private static FencingToken nextToken(Collection<AgentReport> reports) {
+    private static FencingToken nextToken(Collection<NodeObservation> reports) {
         FencingToken highest = highestToken(reports);
         long step = reports.stream()
                 .mapToLong(report -> report.acceptedToken().step())
@@ -212,7 +212,11 @@ public sealed interface BootstrapDecision {
 
     /** Returns a record for this primary, which guarantees nothing yet. */
     static PrimaryRecord initialRecord(
-            Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
+            Instant now,
+            FailoverPolicy policy,
+            List<Member> members,
+            NodeObservation primary,
+            FencingToken fencingToken) {
         PrimaryRecord record = PrimaryRecord.initial(
                 primary.node(), primary.position().timeline(), initialQuorum(policy, members, primary.node()), now);
         PrimaryState primaryState = record.primaryState();

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.postgres.Lsn;
@@ -53,7 +53,7 @@ record CandidateSelector(FailoverConditions conditions) {
 
     /** Returns the primary state whose timeline history leads to the candidate. */
     PrimaryState primaryStateFor(NodeId candidate) {
-        AgentReport.WalEnd wal =
+        NodeObservation.WalEnd wal =
                 conditions.latestReport(candidate).orElseThrow().wal();
         return conditions.primaryState().includingTimeline(wal.position(), wal.forkedAt());
     }
@@ -109,7 +109,7 @@ record CandidateSelector(FailoverConditions conditions) {
      * ahead of the quorum. One that is ahead of the new primary must be rewound, while commits may be waiting for it.
      * Safety does not depend on them, so they are considered only for a quarter of the fence timeout.
      */
-    private Stream<AgentReport> awaitedStandbys() {
+    private Stream<NodeObservation> awaitedStandbys() {
         if (conditions.isSwitchover()
                 || conditions.hasPhaseLasted(
                         conditions.policy().timing().fence().dividedBy(4))) {
@@ -379,7 +379,7 @@ record CandidateSelector(FailoverConditions conditions) {
 
     /** Returns the reported bytes of the primary's WAL that the node has yet to receive or replay. */
     long backlogBytes(NodeId node) {
-        Optional<Lsn> end = conditions.latestReport(conditions.primary()).flatMap(AgentReport::lastKnownLsn);
+        Optional<Lsn> end = conditions.latestReport(conditions.primary()).flatMap(NodeObservation::lastKnownLsn);
         Optional<Lsn> applied = conditions
                 .latestReport(node)
                 .map(report -> report.wal()

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.OperatorRequest.BeginCutover;
 import dev.holdfast.failover.promotion.model.OperatorRequest.CompleteCutover;
@@ -60,7 +60,7 @@ public final class CutoverPlanner {
             return OperatorRequestValidator.inProgressRejection(conditions);
         }
         for (Member member : conditions.snapshot().members()) {
-            Optional<AgentReport> report = conditions.latestReport(member.id());
+            Optional<NodeObservation> report = conditions.latestReport(member.id());
             if (report.isEmpty()) {
                 return rejection(Rejection.Code.AGENT_UNREACHABLE, "the agent of " + member.id() + " is unreachable");
             }

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.DivergedWal;
@@ -51,7 +51,7 @@ final class DataLossTracker {
     }
 
     private static Optional<FailoverEvent> measure(FailoverConditions conditions, PendingDataLossCheck check) {
-        Optional<AgentReport> report = conditions.freshReport(check.formerPrimary());
+        Optional<NodeObservation> report = conditions.freshReport(check.formerPrimary());
         // Use the first tail, because WAL that was replaced later belongs to another primary's history.
         Optional<DivergedWal> wal = report.flatMap(status -> status.exposure().divergedWal().stream()
                 .filter(found -> found.epoch() >= check.epoch())

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.Drift;
@@ -98,7 +98,7 @@ record DriftTracker(FailoverConditions conditions) {
 
     private DriftStatus afterCausesEnded(DriftStatus status, List<FailoverEvent> events) {
         // A primary reports its senders only while its synchronous settings are in effect.
-        Optional<AgentReport> primary = conditions
+        Optional<NodeObservation> primary = conditions
                 .freshReportInEpoch(conditions.primary())
                 .filter(report -> report.isPrimary() && report.sender().isPresent());
         if (status.durabilityRisks().isEmpty() || primary.isEmpty() || isAuditIncomplete()) {
@@ -149,7 +149,7 @@ record DriftTracker(FailoverConditions conditions) {
         return guaranteed.standbys().stream()
                         .filter(conditions::isFollowingPrimary)
                         .flatMap(node -> conditions.freshReport(node).stream())
-                        .map(AgentReport::position)
+                        .map(NodeObservation::position)
                         .filter(position -> position.timeline() == end.timeline()
                                 && !position.flushed().isBefore(end.flushed()))
                         .count()

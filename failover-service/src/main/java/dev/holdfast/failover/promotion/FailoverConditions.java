@@ -1,10 +1,10 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -130,22 +130,22 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return primaryDomain().filter(site -> !isGuaranteedOutside(site));
     }
 
-    Optional<AgentReport> latestReport(NodeId node) {
+    Optional<NodeObservation> latestReport(NodeId node) {
         return Optional.ofNullable(snapshot.reports().get(node));
     }
 
     /** Returns the node's report if it is within the freshness period. */
-    Optional<AgentReport> freshReport(NodeId node) {
+    Optional<NodeObservation> freshReport(NodeId node) {
         return latestReport(node)
                 .filter(report -> report.age().compareTo(policy().timing().freshness()) <= 0);
     }
 
     /** Returns the node's fresh report if the node has accepted the current epoch. */
-    Optional<AgentReport> freshReportInEpoch(NodeId node) {
+    Optional<NodeObservation> freshReportInEpoch(NodeId node) {
         return freshReport(node).filter(this::isInCurrentEpoch);
     }
 
-    boolean isInCurrentEpoch(AgentReport report) {
+    boolean isInCurrentEpoch(NodeObservation report) {
         return report.acceptedToken().epoch() == record().fencingToken().epoch();
     }
 
@@ -246,7 +246,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * An agent that has proved the observers wrong gets a longer timeout. Whatever slows their checks also slows its
      * responses, and while the verdict stays UNHEALTHY, each late response would otherwise cause a failover.
      */
-    private boolean isResponsive(AgentReport report) {
+    private boolean isResponsive(NodeObservation report) {
         Duration maxAge = policy().timing().freshness().multipliedBy(2);
         return !report.freshness().overdue()
                 || (isBlockedByServingPrimary() && report.age().compareTo(maxAge) <= 0);
@@ -259,7 +259,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Uses the primary's report, or the standbys' reports while the primary is changing its settings. */
-    boolean hasConnectedQuorum(AgentReport report) {
+    boolean hasConnectedQuorum(NodeObservation report) {
         SyncQuorum guaranteed = primaryState().guaranteed();
         return report.sender()
                 .map(sender -> guaranteed.standbys().stream()
@@ -307,11 +307,11 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 && !isPrimaryDisconnected()
                 && writesStalledFor(primary()).isEmpty()
                 && rollback().isEmpty()
-                && freshReport(primary()).filter(AgentReport::isPrimary).isPresent();
+                && freshReport(primary()).filter(NodeObservation::isPrimary).isPresent();
     }
 
     boolean isPrimaryRunningInEpoch() {
-        return freshReportInEpoch(primary()).filter(AgentReport::isPrimary).isPresent();
+        return freshReportInEpoch(primary()).filter(NodeObservation::isPrimary).isPresent();
     }
 
     boolean isFollowingPrimary(NodeId node) {
@@ -392,7 +392,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .filter(counted::contains)
                 .filter(node -> !record().pendingReinit().contains(node))
                 .filter(node -> freshReport(node)
-                        .filter(AgentReport::isConsistentStandby)
+                        .filter(NodeObservation::isConsistentStandby)
                         .isPresent())
                 .filter(node -> writesStalledFor(node).isEmpty())
                 .toList();
@@ -444,7 +444,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return known.or(() -> snapshot.reports().values().stream()
                 .filter(report -> isPrimaryOrSyncStandby(report.node()))
                 .filter(report -> report.acceptedToken().compareTo(record().fencingToken()) > 0)
-                .max(Comparator.comparing(AgentReport::acceptedToken))
+                .max(Comparator.comparing(NodeObservation::acceptedToken))
                 .map(report -> new Rejection(
                         Rejection.Code.STALE_RECORD,
                         report.node() + " has accepted step "
@@ -555,7 +555,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
             return conflict;
         }
         if (!primaryState().confirmed()
-                && freshReport(primary()).filter(AgentReport::canBeDetached).isPresent()) {
+                && freshReport(primary()).filter(NodeObservation::canBeDetached).isPresent()) {
             return Optional.empty();
         }
         List<NodeId> ready = readyStandbys();
@@ -607,7 +607,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns whether the node is prepared for promotion once the primary has stopped. */
-    boolean isPrepared(AgentReport report) {
+    boolean isPrepared(NodeObservation report) {
         return isInCurrentEpoch(report) && report.isConsistentStandby() && report.promotable() == Promotable.PREPARED;
     }
 
@@ -618,7 +618,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .isPresent();
     }
 
-    boolean isDetached(AgentReport report) {
+    boolean isDetached(NodeObservation report) {
         return isInCurrentEpoch(report)
                 && report.isConsistentStandby()
                 && report.isDetached()
@@ -629,7 +629,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * Returns whether the node is catching up from another standby, or was at the time of the report, and must detach
      * again.
      */
-    private boolean mayFollowAgain(AgentReport report) {
+    private boolean mayFollowAgain(NodeObservation report) {
         return currentCatchUp()
                 .filter(catchUp -> catchUp.node().equals(report.node()))
                 .filter(catchUp ->
@@ -647,7 +647,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .filter(this::isInCurrentEpoch)
                 .filter(report -> (!primaryState().confirmed() && isDetached(report))
                         || (report.postgres() == Postgres.FENCED && report.wal().stoppedCleanly()))
-                .map(AgentReport::position);
+                .map(NodeObservation::position);
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Instant;
@@ -25,7 +25,7 @@ public class FailoverSafetyRules {
      * Returns whether the desired quorum can be guaranteed: it is in effect, and enough of its standbys have all
      * earlier WAL.
      */
-    protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, AgentReport primary) {
+    protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
         return primary.acceptedToken().step() >= primaryState.desiredSinceStep()
                 && primary.sender()
                         .filter(sender -> sender.effective().equals(primaryState.desired())

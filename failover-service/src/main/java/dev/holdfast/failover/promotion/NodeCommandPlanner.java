@@ -1,9 +1,9 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -81,7 +81,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
             boolean isStalePrimary = !node.equals(conditions.primary())
                     && conditions
                             .latestReport(node)
-                            .filter(AgentReport::isPrimary)
+                            .filter(NodeObservation::isPrimary)
                             .isPresent();
             if (isStalePrimary) {
                 commands.add(new NodeCommand.Fence(node, fencingToken(), ShutdownMode.IMMEDIATE));
@@ -97,7 +97,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
      * that it will create. Nodes of a webhook cluster are repointed only after the promotion.
      */
     private void addPromotionCommands(List<NodeCommand> commands) {
-        Optional<AgentReport> candidate = conditions.freshReport(conditions.primary());
+        Optional<NodeObservation> candidate = conditions.freshReport(conditions.primary());
         candidate.ifPresent(report -> renewLeaseIfDue(commands, report));
         if (conditions.primaryState().lease().isEmpty()
                 || candidate.filter(this::hasValidLease).isPresent()) {
@@ -114,7 +114,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
                             .isPresent()
                     || conditions
                             .latestReport(node)
-                            .filter(AgentReport::isPrimary)
+                            .filter(NodeObservation::isPrimary)
                             .isPresent();
             if (mayBePrimary) {
                 if (!conditions.isFenced(node)) {
@@ -137,7 +137,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
     private void resumeUnconfirmedPrimary(List<NodeCommand> commands) {
         conditions
                 .freshReport(conditions.primary())
-                .filter(report -> report.role() == AgentReport.Role.PRIMARY)
+                .filter(report -> report.role() == NodeObservation.Role.PRIMARY)
                 .ifPresent(report -> {
                     if (report.isDown() || !conditions.isInCurrentEpoch(report)) {
                         addResumeCommand(commands, report);
@@ -147,7 +147,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
                 });
     }
 
-    private void addResumeCommand(List<NodeCommand> commands, AgentReport report) {
+    private void addResumeCommand(List<NodeCommand> commands, NodeObservation report) {
         if (report.isPrimary() && !conditions.isInCurrentEpoch(report)) {
             // This comes first, because the agent may be about to stop the server for a command of the previous epoch.
             commands.add(new NodeCommand.Resume(report.node(), fencingToken()));
@@ -161,7 +161,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
     }
 
     /** Renews the lease after a quarter of its duration, so that several renewals can be lost. */
-    private void renewLeaseIfDue(List<NodeCommand> commands, AgentReport report) {
+    private void renewLeaseIfDue(List<NodeCommand> commands, NodeObservation report) {
         conditions.primaryState().lease().ifPresent(lease -> {
             Duration declared = conditions.policy().timing().lease();
             Duration granted = declared.compareTo(lease.maxDuration()) < 0 ? declared : lease.maxDuration();
@@ -182,7 +182,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
         });
     }
 
-    private boolean hasValidLease(AgentReport report) {
+    private boolean hasValidLease(NodeObservation report) {
         return conditions.isInCurrentEpoch(report)
                 && report.exposure()
                         .leaseRemaining()
@@ -194,7 +194,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
         if (conditions.rollback().isPresent()) {
             return;
         }
-        Optional<AgentReport> primary = conditions.freshReport(conditions.primary());
+        Optional<NodeObservation> primary = conditions.freshReport(conditions.primary());
         primary.ifPresent(report -> addPrimaryCommands(commands, report));
         new ParameterRollout(conditions).nextCommand().ifPresent(commands::add);
         for (NodeId node : conditions.otherNodes()) {
@@ -222,7 +222,7 @@ record NodeCommandPlanner(FailoverConditions conditions) {
     }
 
     /** Returns the slots of nodes that have left the cluster and the quorum. They retain WAL needlessly. */
-    private Set<String> orphanedSlots(AgentReport primary) {
+    private Set<String> orphanedSlots(NodeObservation primary) {
         if (conditions.member(primary.node()).isEmpty()) {
             return Set.of(); // A list of nodes that lacks even the primary does not show that a standby has left.
         }
@@ -234,10 +234,10 @@ record NodeCommandPlanner(FailoverConditions conditions) {
         return orphaned;
     }
 
-    private void addPrimaryCommands(List<NodeCommand> commands, AgentReport report) {
+    private void addPrimaryCommands(List<NodeCommand> commands, NodeObservation report) {
         boolean inOlderEpoch = report.acceptedToken().epoch() < fencingToken().epoch();
         // The server was restarted externally while marked as a standby. Nothing else would make it a primary again.
-        boolean demoted = report.role() == AgentReport.Role.STANDBY;
+        boolean demoted = report.role() == NodeObservation.Role.STANDBY;
         // An agent restarts only once per command, so a server that has exited since then must be resumed instead.
         Optional<MaintenanceTasks.Restart> restart = conditions
                 .record()

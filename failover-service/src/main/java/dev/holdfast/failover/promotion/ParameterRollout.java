@@ -1,9 +1,9 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.NodeParameters;
@@ -158,7 +158,7 @@ record ParameterRollout(FailoverConditions conditions) {
     private boolean isRunning(NodeId node) {
         return conditions
                 .freshReport(node)
-                .filter(report -> report.postgres() == AgentReport.Postgres.RUNNING)
+                .filter(report -> report.postgres() == NodeObservation.Postgres.RUNNING)
                 .isPresent();
     }
 

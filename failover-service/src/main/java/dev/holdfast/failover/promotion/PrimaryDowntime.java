@@ -1,7 +1,7 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.model.health.HealthStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,11 +26,11 @@ record PrimaryDowntime(FailoverConditions conditions) {
             return Optional.empty();
         }
         Optional<Instant> stored = conditions.primaryState().downSince();
-        Optional<AgentReport> report = conditions.freshReport(conditions.primary());
+        Optional<NodeObservation> report = conditions.freshReport(conditions.primary());
         if (report.isEmpty() || report.get().postgres() == Postgres.FENCED) {
             return stored;
         }
-        boolean demoted = conditions.primaryState().confirmed() && report.get().role() == AgentReport.Role.STANDBY;
+        boolean demoted = conditions.primaryState().confirmed() && report.get().role() == NodeObservation.Role.STANDBY;
         boolean running = !demoted
                 && (report.get().postgres() == Postgres.RUNNING
                         || report.get().postgres() == Postgres.UP
@@ -53,8 +53,8 @@ record PrimaryDowntime(FailoverConditions conditions) {
     /** Returns when the primary was last known to accept writes, according to its agent or the health checks. */
     Instant outageStart() {
         Optional<Duration> stalled = conditions.writesStalledFor(conditions.primary());
-        Optional<AgentReport> report = conditions.latestReport(conditions.primary());
-        Instant reportedAt = now().minus(report.map(AgentReport::age).orElse(Duration.ZERO));
+        Optional<NodeObservation> report = conditions.latestReport(conditions.primary());
+        Instant reportedAt = now().minus(report.map(NodeObservation::age).orElse(Duration.ZERO));
         if (stalled.isPresent()) {
             return reportedAt.minus(stalled.get());
         }

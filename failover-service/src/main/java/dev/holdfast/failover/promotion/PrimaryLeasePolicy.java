@@ -1,6 +1,6 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
@@ -39,7 +39,7 @@ final class PrimaryLeasePolicy {
         boolean acquired = primaryState.lease().filter(Lease::acquired).isPresent()
                 || conditions
                         .freshReportInEpoch(conditions.primary())
-                        .filter(AgentReport::hasLease)
+                        .filter(NodeObservation::hasLease)
                         .isPresent();
         return Optional.of(new Lease(maxDuration, acquired, Optional.empty()));
     }

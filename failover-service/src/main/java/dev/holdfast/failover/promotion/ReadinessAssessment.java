@@ -1,11 +1,11 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Status;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
@@ -123,7 +123,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
                         .filter(node -> !node.equals(candidate) && !conditions.isDelayed(node))
                         .noneMatch(node -> conditions
                                 .freshReport(node)
-                                .filter(AgentReport::isConsistentStandby)
+                                .filter(NodeObservation::isConsistentStandby)
                                 .isPresent());
     }
 
@@ -146,7 +146,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
         return found;
     }
 
-    private ConditionType conditionType(AgentReport report, NodeProblem problem) {
+    private ConditionType conditionType(NodeObservation report, NodeProblem problem) {
         boolean isPrimary = report.node().equals(conditions.primary());
         return switch (problem.type()) {
             case MISCONFIGURED -> {
@@ -184,10 +184,10 @@ record ReadinessAssessment(FailoverConditions conditions) {
         if (stalled.isPresent()) {
             return stalled;
         }
-        Optional<AgentReport> report = conditions.freshReport(node);
+        Optional<NodeObservation> report = conditions.freshReport(node);
         if (node.equals(conditions.primary())) {
             return conditions.usesFenceHook()
-                            || report.filter(AgentReport::isPrimary).isPresent()
+                            || report.filter(NodeObservation::isPrimary).isPresent()
                     ? Optional.empty()
                     : nodeCondition(
                             node,

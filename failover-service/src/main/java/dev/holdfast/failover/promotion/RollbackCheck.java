@@ -1,6 +1,6 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.NodeProblem;
 import dev.holdfast.model.postgres.WalPosition;
@@ -38,17 +38,17 @@ record RollbackCheck(FailoverConditions conditions) {
         if (conditions.isDeclaredAsync()) {
             return false;
         }
-        List<AgentReport> reports = standbys().stream()
+        List<NodeObservation> reports = standbys().stream()
                 .flatMap(node -> conditions.freshReport(node).stream())
                 .toList();
         long known = reports.stream()
-                .filter(report -> report.postgres() == AgentReport.Postgres.RUNNING)
+                .filter(report -> report.postgres() == NodeObservation.Postgres.RUNNING)
                 .count();
         boolean lacksQuorum = known < conditions.primaryState().guaranteed().required();
         // After a canceled switchover, the primary stopped on command, and writes should resume at once.
         boolean wasFenced = conditions
                 .latestReport(conditions.primary())
-                .filter(report -> report.postgres() == AgentReport.Postgres.FENCED)
+                .filter(report -> report.postgres() == NodeObservation.Postgres.FENCED)
                 .isPresent();
         return lacksQuorum
                 ? reports.size() < standbys().size() || reports.stream().anyMatch(report -> isStarting(report, true))
@@ -56,7 +56,7 @@ record RollbackCheck(FailoverConditions conditions) {
     }
 
     /** The wait is limited, because a standby may need the primary first, for example to finish a rewind. */
-    private boolean isStarting(AgentReport report, boolean isNeeded) {
+    private boolean isStarting(NodeObservation report, boolean isNeeded) {
         Duration start = conditions.policy().timing().start();
         Duration limit = switch (report.postgres()) {
             case RUNNING, ABSENT, FENCED -> Duration.ZERO;
@@ -88,7 +88,7 @@ record RollbackCheck(FailoverConditions conditions) {
         conditions.otherNodes().stream().filter(conditions::isFollowingPrimary).forEach(followers::add);
         conditions
                 .freshReport(primary)
-                .flatMap(AgentReport::sender)
+                .flatMap(NodeObservation::sender)
                 .ifPresent(sender -> followers.addAll(sender.flushed().keySet()));
         followers.retainAll(conditions.otherNodes());
         followers.removeAll(ahead);
@@ -130,8 +130,8 @@ record RollbackCheck(FailoverConditions conditions) {
     Optional<WalPosition> minimumPosition() {
         return standbys().stream()
                 .flatMap(node -> conditions.freshReport(node).stream())
-                .filter(AgentReport::isConsistentStandby)
-                .map(AgentReport::position)
+                .filter(NodeObservation::isConsistentStandby)
+                .map(NodeObservation::position)
                 .filter(position ->
                         position.timeline() == conditions.primaryState().timeline())
                 .max(Comparator.comparing(WalPosition::flushed));

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.SiteLoss;
 import dev.holdfast.failover.promotion.model.SiteLoss.Availability;
 import dev.holdfast.failover.promotion.model.SiteLoss.Writes;
@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 /** Predicts the loss of a zone or region by applying the failover predicates to a snapshot without its nodes. */
 record SiteLossAssessment(FailoverConditions conditions) {
 
-    private static final AgentReport.Freshness UNREACHABLE = new AgentReport.Freshness(Duration.ofDays(365), true);
+    private static final NodeObservation.Freshness UNREACHABLE =
+            new NodeObservation.Freshness(Duration.ofDays(365), true);
 
     private record Outcome(Writes writes, String description) {
 
@@ -141,7 +142,8 @@ record SiteLossAssessment(FailoverConditions conditions) {
                     "the outcome would depend on " + conditions.primary()
                             + ", which is not known to be running as the primary");
         }
-        Map<NodeId, AgentReport> reports = new HashMap<>(conditions.snapshot().reports());
+        Map<NodeId, NodeObservation> reports =
+                new HashMap<>(conditions.snapshot().reports());
         reports.replaceAll((node, report) -> lost.contains(node) ? report.with(UNREACHABLE) : report);
         FailoverSnapshot remaining = conditions.snapshot().withReports(reports);
         return lost.contains(conditions.primary())

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.ReplicationSlot;
@@ -39,7 +39,7 @@ record SlotTracker(FailoverConditions conditions) {
     /** Returns the next stored state, and adds an event if it changes. Without a report of the slots, it does not. */
     FailoverSlots nextState(List<FailoverEvent> events) {
         FailoverSlots stored = conditions.record().failoverSlots();
-        Optional<AgentReport> primary = runningPrimary();
+        Optional<NodeObservation> primary = runningPrimary();
         Optional<Set<String>> reported = primary.flatMap(SlotTracker::failoverSlots);
         if (reported.isEmpty()) {
             return stored;
@@ -65,14 +65,14 @@ record SlotTracker(FailoverConditions conditions) {
         return next;
     }
 
-    private Optional<AgentReport> runningPrimary() {
+    private Optional<NodeObservation> runningPrimary() {
         return conditions
                 .freshReportInEpoch(conditions.primary())
                 .filter(report ->
                         report.isPrimary() && conditions.primaryState().confirmed());
     }
 
-    private static Optional<Set<String>> failoverSlots(AgentReport report) {
+    private static Optional<Set<String>> failoverSlots(NodeObservation report) {
         return report.conditions()
                 .replicationSlots()
                 .map(slots -> slots.stream()

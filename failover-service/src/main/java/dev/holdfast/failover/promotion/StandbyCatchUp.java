@@ -1,8 +1,8 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.WalPosition;
@@ -49,7 +49,7 @@ record StandbyCatchUp(FailoverConditions conditions) {
         if (source.isPresent()) {
             boolean following = conditions
                     .freshReportInEpoch(node)
-                    .flatMap(AgentReport::upstream)
+                    .flatMap(NodeObservation::upstream)
                     .equals(source);
             return following
                     ? Optional.empty()
@@ -108,7 +108,7 @@ record StandbyCatchUp(FailoverConditions conditions) {
     private boolean hasCaughtUp(CatchingUp current) {
         return conditions
                 .freshReport(current.node())
-                .filter(AgentReport::isConsistentStandby)
+                .filter(NodeObservation::isConsistentStandby)
                 .filter(report -> !report.position().flushed().isBefore(current.end()))
                 .isPresent();
     }

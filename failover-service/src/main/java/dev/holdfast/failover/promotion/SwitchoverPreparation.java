@@ -1,8 +1,8 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeCommand.ShutdownMode;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
@@ -130,7 +130,7 @@ record SwitchoverPreparation(FailoverConditions conditions) {
 
     /** Considers only a report from after the primary stopped. */
     private boolean lacksFinalWal(NodeId candidate) {
-        AgentReport primaryReport =
+        NodeObservation primaryReport =
                 conditions.latestReport(conditions.primary()).orElseThrow();
         return conditions
                 .latestReport(candidate)
@@ -203,7 +203,7 @@ record SwitchoverPreparation(FailoverConditions conditions) {
     }
 
     private boolean isFollowing(NodeId node, NodeId upstream) {
-        Optional<NodeId> from = conditions.freshReportInEpoch(node).flatMap(AgentReport::upstream);
+        Optional<NodeId> from = conditions.freshReportInEpoch(node).flatMap(NodeObservation::upstream);
         return from.filter(upstream::equals).isPresent();
     }
 }

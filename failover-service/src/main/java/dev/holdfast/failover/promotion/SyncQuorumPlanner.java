@@ -1,7 +1,7 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Sender;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
 import dev.holdfast.model.postgres.Lsn;
@@ -26,8 +26,8 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
     /** Returns the state after the next step toward the desired quorum; the same state if nothing has to change. */
     PrimaryState nextPrimaryState() {
         PrimaryState primaryState = conditions.primaryState();
-        Optional<AgentReport> primary =
-                conditions.freshReportInEpoch(conditions.primary()).filter(AgentReport::isPrimary);
+        Optional<NodeObservation> primary =
+                conditions.freshReportInEpoch(conditions.primary()).filter(NodeObservation::isPrimary);
         if (primary.isEmpty() || primary.get().sender().isEmpty() || !primaryState.confirmed()) {
             return primaryState;
         }
@@ -40,7 +40,7 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
         return next.withPotentialStandbys(next.desired().guaranteesNothing() ? Set.of() : potential);
     }
 
-    private PrimaryState nextSettings(AgentReport primary, Set<NodeId> healthy) {
+    private PrimaryState nextSettings(NodeObservation primary, Set<NodeId> healthy) {
         PrimaryState primaryState = conditions.primaryState();
         if (!primaryState.guaranteed().equals(primaryState.desired())
                 && conditions.rules().canGuaranteeDesiredQuorum(primaryState, primary)) {
@@ -101,8 +101,8 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
     private Optional<Sender> senderReport() {
         return conditions
                 .freshReportInEpoch(conditions.primary())
-                .filter(AgentReport::isPrimary)
-                .flatMap(AgentReport::sender);
+                .filter(NodeObservation::isPrimary)
+                .flatMap(NodeObservation::sender);
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.OperatorRequest.Failover;
 import dev.holdfast.failover.promotion.model.OperatorRequest.Switchover;
@@ -215,7 +215,8 @@ enum TransitionAction {
         if (conditions.primaryState().confirmed()) {
             return conditions;
         }
-        AgentReport report = conditions.freshReportInEpoch(conditions.primary()).orElseThrow();
+        NodeObservation report =
+                conditions.freshReportInEpoch(conditions.primary()).orElseThrow();
         PrimaryRecord record = conditions.record();
         return conditions.with(record.with(conditions
                         .primaryState()

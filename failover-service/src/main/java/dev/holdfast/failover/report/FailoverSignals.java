@@ -1,7 +1,7 @@
 package dev.holdfast.failover.report;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.id.NodeId;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public record FailoverSignals(
         ClusterSnapshot snapshot,
         FailoverReadiness readiness,
-        Map<NodeId, AgentReport> reports,
+        Map<NodeId, NodeObservation> reports,
         Map<NodeId, Long> lagBytes) {
 
     /** The last report of an unreachable agent says nothing about the present. */
@@ -43,7 +43,7 @@ public record FailoverSignals(
         signals.add(Signal.of(AlertType.DURABILITY_WEAKENED, cluster, weakenedDurability()));
         signals.add(Signal.of(AlertType.REPLICATION_SLOT_LOST, cluster, lostSlots()));
         for (Node node : snapshot.nodes()) {
-            AgentReport report = reports.get(node.id());
+            NodeObservation report = reports.get(node.id());
             if (report == null || report.age().compareTo(MAX_REPORT_AGE) > 0) {
                 unreachableAgent(node).ifPresent(signals::add);
                 continue;
@@ -66,7 +66,7 @@ public record FailoverSignals(
         return signals;
     }
 
-    private Optional<String> problems(AgentReport report) {
+    private Optional<String> problems(NodeObservation report) {
         Stream<String> reported =
                 report.conditions().problems().stream().map(problem -> report.node() + " " + problem.description());
         Stream<String> rejected = readiness.conditions().stream()

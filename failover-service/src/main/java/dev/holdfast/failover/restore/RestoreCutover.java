@@ -7,7 +7,6 @@ import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
-import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.agent.NodeAddresses;
@@ -29,6 +28,7 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
@@ -323,7 +323,7 @@ final class RestoreCutover {
         }
     }
 
-    private Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> decisionReports(
+    private Map<NodeId, dev.holdfast.failover.promotion.model.NodeObservation> decisionReports(
             Map<NodeId, AgentReport> reports) {
         return survey.toDecisionReports(reports);
     }

@@ -4,10 +4,10 @@ import dev.holdfast.failover.agent.AgentCommandDispatcher;
 import dev.holdfast.failover.agent.AgentStatusPoller;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.primary.FailoverClients;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.storecluster.decision.StoreObservation;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -66,13 +66,13 @@ public final class StoreAgents implements AutoCloseable {
     }
 
     synchronized StoreObservation observe() {
-        Map<NodeId, AgentReport> reports = new HashMap<>(poller.reports());
+        Map<NodeId, NodeObservation> reports = new HashMap<>(poller.reports());
         reports.values().removeIf(report -> report.age().compareTo(MAX_REPORT_AGE) > 0);
         unresponsiveSince.keySet().retainAll(reports.keySet());
         Set<NodeId> hung = new HashSet<>();
         reports.forEach((node, report) -> {
             Duration uptime = report.clock().reading();
-            if (report.postgres() != AgentReport.Postgres.UP) {
+            if (report.postgres() != NodeObservation.Postgres.UP) {
                 unresponsiveSince.remove(node);
             } else if (uptime.minus(unresponsiveSince.computeIfAbsent(node, _ -> uptime))
                             .abs()

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.webhook;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.NodeId;
@@ -27,9 +27,10 @@ import java.util.Optional;
  */
 public final class SyntheticAgentReports {
 
-    private static final AgentReport.Clock NO_CLOCK = new AgentReport.Clock("", Duration.ZERO);
+    private static final NodeObservation.Clock NO_CLOCK = new NodeObservation.Clock("", Duration.ZERO);
 
-    private static final AgentReport.Sender NO_STANDBYS = new AgentReport.Sender(SyncQuorum.NONE, Lsn.ZERO, Map.of());
+    private static final NodeObservation.Sender NO_STANDBYS =
+            new NodeObservation.Sender(SyncQuorum.NONE, Lsn.ZERO, Map.of());
 
     private final ClusterSnapshot snapshot;
     private final PrimaryRecord record;
@@ -42,10 +43,10 @@ public final class SyntheticAgentReports {
     }
 
     /** Returns the reports, given the latest finished call for each node that has one. */
-    public static Map<NodeId, AgentReport> of(
+    public static Map<NodeId, NodeObservation> of(
             ClusterSnapshot snapshot, PrimaryRecord record, Map<NodeId, LastWebhookCall> calls) {
         SyntheticAgentReports builder = new SyntheticAgentReports(snapshot, record, calls);
-        Map<NodeId, AgentReport> reports = new HashMap<>();
+        Map<NodeId, NodeObservation> reports = new HashMap<>();
         snapshot.nodes().stream()
                 .map(Node::id)
                 .forEach(node -> builder.buildReport(node).ifPresent(report -> reports.put(node, report)));
@@ -56,7 +57,7 @@ public final class SyntheticAgentReports {
      * Returns the reports for a caller that makes no webhook calls. Unless a role change is in progress, the standbys
      * count as rejoined.
      */
-    public static Map<NodeId, AgentReport> fromRecord(ClusterSnapshot snapshot, PrimaryRecord record) {
+    public static Map<NodeId, NodeObservation> fromRecord(ClusterSnapshot snapshot, PrimaryRecord record) {
         Map<NodeId, LastWebhookCall> calls = new HashMap<>();
         if (isIdle(record)) {
             LastWebhookCall rejoined =
@@ -73,7 +74,7 @@ public final class SyntheticAgentReports {
         };
     }
 
-    private Optional<AgentReport> buildReport(NodeId node) {
+    private Optional<NodeObservation> buildReport(NodeId node) {
         long epoch = record.fencingToken().epoch();
         Optional<LastWebhookCall> call = Optional.ofNullable(calls.get(node));
         if (call.filter(last -> last.isCompleted(WebhookAction.FENCE, epoch)).isPresent()) {
@@ -85,7 +86,7 @@ public final class SyntheticAgentReports {
                 : standbyReport(node, call);
     }
 
-    private AgentReport primaryReport(NodeId node, Optional<LastWebhookCall> call) {
+    private NodeObservation primaryReport(NodeId node, Optional<LastWebhookCall> call) {
         long epoch = record.fencingToken().epoch();
         Optional<LastWebhookCall> promotion = call.filter(last -> last.matches(WebhookAction.PROMOTE, epoch));
         if (promotion.map(LastWebhookCall::done).orElseGet(this::isKnownActiveInEpoch)) {
@@ -116,7 +117,7 @@ public final class SyntheticAgentReports {
     }
 
     /** A healthy standby is promotable. An unhealthy one has no report, except when a rejoin request is due. */
-    private Optional<AgentReport> standbyReport(NodeId node, Optional<LastWebhookCall> call) {
+    private Optional<NodeObservation> standbyReport(NodeId node, Optional<LastWebhookCall> call) {
         boolean mustRejoin = snapshot.cluster()
                 .settings()
                 .webhook()
@@ -147,25 +148,25 @@ public final class SyntheticAgentReports {
     }
 
     /** A promoted node gets a higher timeline than any earlier primary, so that timelines are never confused. */
-    private AgentReport buildReport(
+    private NodeObservation buildReport(
             NodeId node, Postgres state, Role role, FencingToken acceptedToken, Optional<NodeId> upstream) {
         boolean isNew = role == Role.PRIMARY && !record.primaryState().confirmed();
         int timeline = isNew
                 ? record.primaryState().highestTimeline() + 1
                 : record.primaryState().timeline();
-        return new AgentReport(
+        return new NodeObservation(
                 node,
                 acceptedToken,
                 state,
                 role,
                 state == Postgres.RUNNING && role == Role.STANDBY ? Promotable.DETACHED : Promotable.NO,
-                new AgentReport.WalEnd(
+                new NodeObservation.WalEnd(
                         state == Postgres.FENCED, new WalPosition(timeline, Lsn.ZERO), Lsn.ZERO, Optional.empty()),
                 upstream,
                 state == Postgres.RUNNING && role == Role.PRIMARY ? Optional.of(NO_STANDBYS) : Optional.empty(),
                 NO_CLOCK,
                 DataLossExposure.NONE,
-                AgentReport.MaintenanceState.NONE,
-                new AgentReport.Freshness(Duration.ZERO, false));
+                NodeObservation.MaintenanceState.NONE,
+                new NodeObservation.Freshness(Duration.ZERO, false));
     }
 }

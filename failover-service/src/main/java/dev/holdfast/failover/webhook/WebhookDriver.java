@@ -2,8 +2,8 @@ package dev.holdfast.failover.webhook;
 
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.driver.ClusterDriver;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -46,7 +46,7 @@ public final class WebhookDriver implements ClusterDriver {
     }
 
     @Override
-    public Map<NodeId, AgentReport> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
+    public Map<NodeId, NodeObservation> reports(ClusterSnapshot snapshot, Optional<PrimaryRecord> record) {
         return record.map(known -> SyntheticAgentReports.of(snapshot, known, client.latestCalls()))
                 .orElse(Map.of());
     }

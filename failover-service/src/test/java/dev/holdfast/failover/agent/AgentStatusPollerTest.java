@@ -11,8 +11,8 @@ import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
-import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
@@ -306,7 +306,7 @@ class AgentStatusPollerTest {
         return clock.get();
     }
 
-    private dev.holdfast.failover.promotion.model.AgentReport latestReport() {
+    private dev.holdfast.failover.promotion.model.NodeObservation latestReport() {
         return Objects.requireNonNull(poller.reports().get(NODE));
     }
 

@@ -11,12 +11,12 @@ import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReportUpdate;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
-import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -283,7 +283,7 @@ class ReportStreamTest {
         clock.addAndGet(time.toNanos());
     }
 
-    private dev.holdfast.failover.promotion.model.AgentReport latest() {
+    private dev.holdfast.failover.promotion.model.NodeObservation latest() {
         return Objects.requireNonNull(poller.reports().get(NODE));
     }
 }

@@ -2,8 +2,6 @@ package dev.holdfast.failover.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.FailoverHook.OnFailure;
 import dev.holdfast.model.hook.FailoverHook.When;
@@ -13,6 +11,8 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

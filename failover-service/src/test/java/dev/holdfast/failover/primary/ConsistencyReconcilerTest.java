@@ -8,7 +8,7 @@ import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.consistency.ConsistencyCheckResult.Outcome;
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.consistency.MemberState;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;

@@ -7,9 +7,9 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drplan.ReadinessReconciler;
-import dev.holdfast.failover.drplan.decision.ControlSetting;
 import dev.holdfast.failover.drplan.decision.DrPlanValidator;
 import dev.holdfast.failover.drplan.decision.PlanRun;
+import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
@@ -116,7 +116,7 @@ class DrPlanExecutionTest extends DrPlanTestBase {
         };
         finish(id);
         runUntil(() -> clusters.isFullyRecovered(db));
-        region.setControl("eu", ControlSetting.ON, "operator");
+        region.setControl("eu", RoutingControlState.ON, "operator");
 
         delayed.forEach(Runnable::run);
 
@@ -130,7 +130,7 @@ class DrPlanExecutionTest extends DrPlanTestBase {
         OperationId id = execute(declareSteps("- {id: route, routingControl: {control: eu, state: \"OFF\"}}"));
         runUntil(() -> !region.changes.isEmpty());
         replaceEngine();
-        region.setControl("eu", ControlSetting.ON, "operator");
+        region.setControl("eu", RoutingControlState.ON, "operator");
 
         assertThat(finish(id).state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(region.control("eu").state()).isEqualTo(ControlState.ON);

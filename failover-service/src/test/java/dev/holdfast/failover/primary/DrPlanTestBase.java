@@ -3,8 +3,6 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.failover.drill.DrillActions;
@@ -16,9 +14,9 @@ import dev.holdfast.failover.drplan.PlanActions;
 import dev.holdfast.failover.drplan.PlanCache;
 import dev.holdfast.failover.drplan.ReadinessAssessor;
 import dev.holdfast.failover.drplan.RegionServiceApi;
-import dev.holdfast.failover.drplan.decision.ControlSetting;
 import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.decision.Restores;
+import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
@@ -52,6 +50,8 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.OperationEngine;
 import dev.holdfast.platform.operation.Operations;
@@ -94,7 +94,7 @@ import org.springframework.web.client.RestClient;
 abstract class DrPlanTestBase {
 
     static final DrPlanId PLAN = new DrPlanId("lose-eu");
-    static final ControlSetting OFF = new ControlSetting(ControlState.OFF, 100);
+    static final RoutingControlState OFF = new RoutingControlState(ControlState.OFF, 100);
 
     final FakeClusters clusters = new FakeClusters();
     final InMemoryClusterStateStore store = clusters.store;

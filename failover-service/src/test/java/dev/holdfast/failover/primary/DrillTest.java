@@ -10,7 +10,7 @@ import dev.holdfast.failover.drill.DrillSchedules;
 import dev.holdfast.failover.drill.decision.DrillReport;
 import dev.holdfast.failover.drill.decision.DrillReport.State;
 import dev.holdfast.failover.drill.decision.DrillReport.Verdict;
-import dev.holdfast.failover.drplan.decision.ControlSetting;
+import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanId;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DrillTest extends DrPlanTestBase {
 
-    private static final ControlSetting HALF = new ControlSetting(ControlState.ON, 50);
+    private static final RoutingControlState HALF = new RoutingControlState(ControlState.ON, 50);
 
     private static final String ROUTE_AND_APPROVE = """
             - {id: route, routingControl: {control: eu, state: "OFF"}}
@@ -196,7 +196,7 @@ class DrillTest extends DrPlanTestBase {
         if (ending.equals("succeeded")) {
             confirm(id);
             runUntil(() -> region.phase.equals("FAILING_BACK"));
-            region.setControl("eu", ControlSetting.ON, "failback");
+            region.setControl("eu", RoutingControlState.ON, "failback");
             region.phase = "ENDED";
         } else {
             cancel(id);

@@ -6,13 +6,13 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.job.JobClient;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;

@@ -1,7 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.client.HookClientFactory;
@@ -33,6 +31,8 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;

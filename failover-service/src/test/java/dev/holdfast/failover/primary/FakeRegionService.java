@@ -7,7 +7,7 @@ import dev.holdfast.api.RoutingControlRequest;
 import dev.holdfast.api.RoutingControlView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.failover.drplan.decision.ControlSetting;
+import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.routing.RoutingControl;
@@ -146,8 +146,8 @@ final class FakeRegionService implements AutoCloseable {
             if (rejectsControls || !VersionTag.of(control(id.value()).version()).equals(ifMatch)) {
                 return new Response(rejectsControls ? 409 : 412, "rejected");
             }
-            ControlSetting setting =
-                    new ControlSetting(request.state(), request.share().orElse(100));
+            RoutingControlState setting =
+                    new RoutingControlState(request.state(), request.share().orElse(100));
             setControl(id.value(), setting, request.reason().orElseThrow());
             changes.add(id + " " + setting);
             phase = id.value().equals("eu") ? "ENDED" : phase;
@@ -166,10 +166,10 @@ final class FakeRegionService implements AutoCloseable {
     }
 
     RoutingControlView control(String id) {
-        return store.read(view -> ControlSetting.read(view, new RoutingControlId(id)));
+        return store.read(view -> RoutingControlState.read(view, new RoutingControlId(id)));
     }
 
-    void setControl(String name, ControlSetting setting, String reason) {
+    void setControl(String name, RoutingControlState setting, String reason) {
         RoutingControlId id = new RoutingControlId(name);
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.ROUTING_CONTROL_CHANGED).about(id.region()));
@@ -181,7 +181,7 @@ final class FakeRegionService implements AutoCloseable {
                     change.now(),
                     "bob",
                     Optional.of(reason),
-                    ControlSetting.read(change, id).version()));
+                    RoutingControlState.read(change, id).version()));
         });
     }
 

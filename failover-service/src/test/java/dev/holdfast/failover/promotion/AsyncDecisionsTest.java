@@ -6,11 +6,11 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -441,7 +441,10 @@ class AsyncDecisionsTest {
         failoverScenario.exposure =
                 new DataLossExposure(Optional.of(Duration.ofSeconds(1)), Optional.empty(), List.of());
         failoverScenario.reportPrimary(
-                A, 1, 100, new AgentReport.Sender(SyncQuorum.NONE, Lsn.ZERO, Map.of(B, new Lsn(100), C, new Lsn(100))));
+                A,
+                1,
+                100,
+                new NodeObservation.Sender(SyncQuorum.NONE, Lsn.ZERO, Map.of(B, new Lsn(100), C, new Lsn(100))));
         FailoverDecision reconfigured = failoverScenario.decide();
         assertThat(reconfigured.record().primaryState().desired()).isEqualTo(ANY_1);
         assertThat(reconfigured.record().primaryState().reliesOnLease()).isTrue();

@@ -5,9 +5,9 @@ import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
 import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.NodeConditions;

@@ -5,10 +5,10 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -35,7 +35,7 @@ class DegradeTest {
         failoverScenario.record = failoverScenario.record.with(
                 failoverScenario.record.primaryState().withSettings(ONLY_B, ONLY_B, 1));
         failoverScenario.markUnreachable(B);
-        failoverScenario.reportPrimary(A, 1, 100, new AgentReport.Sender(ONLY_B, Lsn.ZERO, Map.of()));
+        failoverScenario.reportPrimary(A, 1, 100, new NodeObservation.Sender(ONLY_B, Lsn.ZERO, Map.of()));
     }
 
     private FailoverDecision requestDegrade() {
@@ -59,7 +59,7 @@ class DegradeTest {
 
         failoverScenario.reportFollowing(B, A, 1, 200);
         failoverScenario.reportPrimary(
-                A, 1, 200, new AgentReport.Sender(SyncQuorum.NONE, new Lsn(100), Map.of(B, new Lsn(200))));
+                A, 1, 200, new NodeObservation.Sender(SyncQuorum.NONE, new Lsn(100), Map.of(B, new Lsn(200))));
         failoverScenario.decide();
         failoverScenario.reportPrimary(A, 1, 200, ONLY_B);
         failoverScenario.decide();
@@ -83,7 +83,7 @@ class DegradeTest {
         assertThat(requestDegrade().hasChanges())
                 .as("only the standby's agent is lost")
                 .isFalse();
-        failoverScenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.CRASHED, false, 0, 0);
+        failoverScenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.CRASHED, false, 0, 0);
         assertThat(requestDegrade().rejection()).map(Rejection::code).contains(Rejection.Code.PRIMARY_UNHEALTHY);
         assertThat(failoverScenario.record.primaryState().guaranteed()).isEqualTo(ONLY_B);
     }

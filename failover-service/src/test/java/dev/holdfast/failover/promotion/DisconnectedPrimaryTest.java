@@ -5,7 +5,7 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class DisconnectedPrimaryTest {
     @Test
     void isKeptIfItsAgentWasLostLongBeforeItsStandbys() {
         scenario.reports.computeIfPresent(
-                A, (_, report) -> report.with(new AgentReport.Freshness(Duration.ofMinutes(1), true)));
+                A, (_, report) -> report.with(new NodeObservation.Freshness(Duration.ofMinutes(1), true)));
 
         assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
     }
@@ -66,7 +66,7 @@ class DisconnectedPrimaryTest {
 
     @Test
     void isKeptIfItsAgentIsSlowWhileStartingIt() {
-        scenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.STARTING, false, 1, 100);
+        scenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.STARTING, false, 1, 100);
         markOverdue(A);
 
         assertThat(decidePhase()).isEqualTo(FailoverPhase.STEADY);
@@ -85,6 +85,6 @@ class DisconnectedPrimaryTest {
 
     private void markOverdue(NodeId node) {
         scenario.reports.computeIfPresent(
-                node, (_, report) -> report.with(new AgentReport.Freshness(Duration.ofMillis(200), true)));
+                node, (_, report) -> report.with(new NodeObservation.Freshness(Duration.ofMillis(200), true)));
     }
 }

@@ -6,8 +6,8 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.DataLossExposure;
@@ -125,7 +125,7 @@ class DriftTrackerTest {
         primaryReports(100, weakened(true));
         failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
         failoverScenario.decide();
-        failoverScenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.FENCED, true, 1, 100);
+        failoverScenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.FENCED, true, 1, 100);
 
         assertThat(lossOfPromotion()).isEqualTo("no acknowledged write");
     }

@@ -6,12 +6,12 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -392,11 +392,11 @@ class FailoverDeciderTest {
         failoverScenario.record = failoverScenario.record.with(
                 failoverScenario.record.primaryState().withSettings(ANY_1, stronger, 1));
         failoverScenario.reportPrimary(
-                A, 1, 100, new AgentReport.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(99))));
+                A, 1, 100, new NodeObservation.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(99))));
         assertThat(failoverScenario.decide().record().primaryState().guaranteed())
                 .isEqualTo(ANY_1);
         failoverScenario.reportPrimary(
-                A, 1, 100, new AgentReport.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(100))));
+                A, 1, 100, new NodeObservation.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(100))));
         assertThat(failoverScenario.decide().record().primaryState().guaranteed())
                 .isEqualTo(stronger);
     }

@@ -1,14 +1,14 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
-import dev.holdfast.failover.promotion.model.AgentReport.Sender;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
+import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -45,7 +45,7 @@ final class FailoverScenario {
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     FailoverPolicy policy = policy(FailoverPolicy.Durability.QUORUM, FailoverPolicy.OnCrash.FAIL_OVER);
     final List<Member> members = new ArrayList<>(List.of(member(A), member(B), member(C)));
-    final Map<NodeId, AgentReport> reports = new HashMap<>();
+    final Map<NodeId, NodeObservation> reports = new HashMap<>();
     HealthStatus verdict = HealthStatus.HEALTHY;
     boolean paused;
     Optional<WriteVerification> verification = Optional.empty();
@@ -121,7 +121,7 @@ final class FailoverScenario {
 
     /** A primary does not report its standbys while it applies new settings. */
     void reportChangingSettings(NodeId node) {
-        AgentReport report = java.util.Objects.requireNonNull(reports.get(node));
+        NodeObservation report = java.util.Objects.requireNonNull(reports.get(node));
         report(
                 node,
                 Postgres.RUNNING,
@@ -190,37 +190,37 @@ final class FailoverScenario {
             Optional<Sender> sender) {
         reports.put(
                 node,
-                new AgentReport(
+                new NodeObservation(
                         node,
                         record.fencingToken(),
                         state,
                         role,
                         promotable,
-                        new AgentReport.WalEnd(
+                        new NodeObservation.WalEnd(
                                 cleanly,
                                 new WalPosition(timeline, new Lsn(flushLsn)),
                                 timeline == 1 ? Lsn.ZERO : new Lsn(100),
                                 replayed),
                         upstream,
                         sender,
-                        new AgentReport.Clock("1", uptime),
+                        new NodeObservation.Clock("1", uptime),
                         exposure,
-                        AgentReport.MaintenanceState.NONE,
-                        new AgentReport.Freshness(Duration.ofMillis(100), false)));
+                        NodeObservation.MaintenanceState.NONE,
+                        new NodeObservation.Freshness(Duration.ofMillis(100), false)));
     }
 
     /** Makes the node's latest report stale and overdue. */
     void markUnreachable(NodeId node) {
-        AgentReport report = java.util.Objects.requireNonNull(reports.get(node));
-        reports.put(node, report.with(new AgentReport.Freshness(Duration.ofMinutes(1), true)));
+        NodeObservation report = java.util.Objects.requireNonNull(reports.get(node));
+        reports.put(node, report.with(new NodeObservation.Freshness(Duration.ofMinutes(1), true)));
     }
 
     /** Sets the maintenance state in the node's report, and updates its token to that of the stored record. */
-    void reportMaintenance(NodeId node, AgentReport.MaintenanceState maintenance) {
-        AgentReport report = java.util.Objects.requireNonNull(reports.get(node));
+    void reportMaintenance(NodeId node, NodeObservation.MaintenanceState maintenance) {
+        NodeObservation report = java.util.Objects.requireNonNull(reports.get(node));
         reports.put(
                 node,
-                new AgentReport(
+                new NodeObservation(
                         node,
                         record.fencingToken(),
                         report.postgres(),

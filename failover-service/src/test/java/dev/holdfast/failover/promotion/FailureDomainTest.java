@@ -6,13 +6,13 @@ import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.holdfast.failover.promotion.model.AgentReport.Sender;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.SiteLoss;
 import dev.holdfast.failover.promotion.model.SiteLoss.Availability;

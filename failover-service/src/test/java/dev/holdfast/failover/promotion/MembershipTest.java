@@ -5,9 +5,9 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Sender;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.SlotName;
@@ -38,7 +38,7 @@ class MembershipTest {
         failoverScenario.reportPrimary(A, 1, 100, new Sender(effective, Lsn.ZERO, flushed));
         failoverScenario.reportMaintenance(
                 A,
-                new AgentReport.MaintenanceState(
+                new NodeObservation.MaintenanceState(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
@@ -48,7 +48,7 @@ class MembershipTest {
     @Test
     void newStandbyJoinsQuorumOnlyAfterCatchingUp() {
         failoverScenario.members.add(FailoverScenario.member(D));
-        failoverScenario.reportStopped(D, AgentReport.Role.STANDBY, AgentReport.Postgres.ABSENT, false, 0, 0);
+        failoverScenario.reportStopped(D, NodeObservation.Role.STANDBY, NodeObservation.Postgres.ABSENT, false, 0, 0);
         FailoverDecision declared = failoverScenario.decide();
         assertThat(declared.commands())
                 .contains(new NodeCommand.Follow(D, declared.record().fencingToken(), A));

@@ -6,10 +6,10 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -56,7 +56,7 @@ class NodeMaintenancePlannerTest {
     /** Sets the results of earlier commands in the node's report. */
     private void reportMaintenance(NodeId node, Optional<FencingToken> clonedBy, Optional<String> lastRestartId) {
         failoverScenario.reportMaintenance(
-                node, new AgentReport.MaintenanceState(clonedBy, lastRestartId, Optional.empty(), Set.of()));
+                node, new NodeObservation.MaintenanceState(clonedBy, lastRestartId, Optional.empty(), Set.of()));
     }
 
     private void assertRejected(FailoverDecision decision, Rejection.Code code, String reason) {

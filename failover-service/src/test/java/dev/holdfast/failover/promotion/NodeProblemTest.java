@@ -5,10 +5,10 @@ import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
 import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Status;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.report.FailoverSignals;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.alert.AlertType;
@@ -96,7 +96,7 @@ class NodeProblemTest {
 
     @Test
     void isNotReadyWithoutRecentReportOfRunningPrimary() {
-        scenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.UP, false, 0, 0);
+        scenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.UP, false, 0, 0);
         assertThat(scenario.readiness().status()).isEqualTo(Status.AT_RISK);
 
         scenario.markUnreachable(A);
@@ -111,7 +111,7 @@ class NodeProblemTest {
         NodeConditions failing = problem(NodeProblem.Type.AUDIT_FAILED);
         scenario.withNodeConditions(failing, () -> scenario.reportPrimary(A, 1, 100, ANY_1));
         scenario.decide();
-        scenario.reportStopped(A, AgentReport.Role.PRIMARY, AgentReport.Postgres.CRASHED, false, 0, 0);
+        scenario.reportStopped(A, NodeObservation.Role.PRIMARY, NodeObservation.Postgres.CRASHED, false, 0, 0);
         scenario.decide();
         scenario.reportDetached(B, 1, 100);
         scenario.reportDetached(FailoverScenario.C, 1, 100);
@@ -148,7 +148,7 @@ class NodeProblemTest {
     void rolloutIsNotDoneWhileAServerCannotBeQueried() {
         scenario.parameters = Map.of("work_mem", "8MB");
         scenario.decide();
-        scenario.reportStopped(B, AgentReport.Role.STANDBY, AgentReport.Postgres.UP, false, 0, 0);
+        scenario.reportStopped(B, NodeObservation.Role.STANDBY, NodeObservation.Postgres.UP, false, 0, 0);
         scenario.members.forEach(member -> reportParameters(member.id(), Optional.empty()));
         assertThat(scenario.decide()
                         .record()
@@ -174,7 +174,7 @@ class NodeProblemTest {
                 ServerParameters.digest(scenario.parameters), rejected, List.of(), Map.of(), List.of(), List.of());
         scenario.reportMaintenance(
                 node,
-                new AgentReport.MaintenanceState(
+                new NodeObservation.MaintenanceState(
                         Optional.empty(), Optional.empty(), Optional.of(parameters), Set.of()));
     }
 

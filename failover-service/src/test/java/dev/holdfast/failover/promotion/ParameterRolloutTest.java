@@ -5,8 +5,8 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
@@ -86,7 +86,7 @@ class ParameterRolloutTest {
                 A,
                 1,
                 100,
-                new AgentReport.Sender(
+                new NodeObservation.Sender(
                         desired,
                         Lsn.ZERO,
                         Map.of(
@@ -102,7 +102,7 @@ class ParameterRolloutTest {
                     List.of("work_mem for role shop"));
             failoverScenario.reportMaintenance(
                     node,
-                    new AgentReport.MaintenanceState(
+                    new NodeObservation.MaintenanceState(
                             Optional.empty(), server.lastRestartId, Optional.of(parameters), Set.of()));
         });
     }

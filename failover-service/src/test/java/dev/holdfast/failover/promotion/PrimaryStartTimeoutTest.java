@@ -5,10 +5,10 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;

@@ -5,12 +5,12 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
@@ -225,7 +225,8 @@ class RollbackCheckTest {
     }
 
     private void reportRunningWithoutStandbys() {
-        failoverScenario.reportPrimary(A, 1, 100, new AgentReport.Sender(FailoverScenario.ANY_1, Lsn.ZERO, Map.of()));
+        failoverScenario.reportPrimary(
+                A, 1, 100, new NodeObservation.Sender(FailoverScenario.ANY_1, Lsn.ZERO, Map.of()));
     }
 
     private void reportAhead(NodeId node) {

@@ -6,11 +6,11 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
-import dev.holdfast.failover.promotion.model.AgentReport.Sender;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
+import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
@@ -141,8 +141,8 @@ class ServingPrimaryTest {
 
     /** Gives the primary's last report this age, and marks the next one as overdue. */
     private void markReportOverdue(Duration age) {
-        AgentReport last = Objects.requireNonNull(failoverScenario.reports.get(A));
-        failoverScenario.reports.put(A, last.with(new AgentReport.Freshness(age, true)));
+        NodeObservation last = Objects.requireNonNull(failoverScenario.reports.get(A));
+        failoverScenario.reports.put(A, last.with(new NodeObservation.Freshness(age, true)));
     }
 
     private void advanceToBlocked() {

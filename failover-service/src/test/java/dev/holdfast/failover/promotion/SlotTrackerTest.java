@@ -7,11 +7,11 @@ import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static dev.holdfast.failover.promotion.FailoverScenario.FENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.report.FailoverSignals;
@@ -115,7 +115,7 @@ class SlotTrackerTest {
     @Test
     void standbyWithSlotCatchesUpInAsyncDurability() {
         scenario = AsyncDecisionsTest.leased();
-        AgentReport leased = Objects.requireNonNull(scenario.reports.get(A));
+        NodeObservation leased = Objects.requireNonNull(scenario.reports.get(A));
         report(CDC, () -> scenario.reportPrimary(A, 1, 100, SyncQuorum.NONE));
         scenario.decide();
         scenario.reports.put(A, leased);
@@ -273,7 +273,7 @@ class SlotTrackerTest {
     void dropsNoStandbySlotIfNodesAreNotListed() {
         scenario.reportMaintenance(
                 A,
-                new AgentReport.MaintenanceState(
+                new NodeObservation.MaintenanceState(
                         Optional.empty(), Optional.empty(), Optional.empty(), Set.of("holdfast_d")));
         assertThat(scenario.decide().commands()).hasAtLeastOneElementOfType(NodeCommand.DropSlots.class);
 

@@ -5,10 +5,10 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
@@ -204,8 +204,8 @@ class SwitchoverPreparationTest {
     void detachesAllStandbysIfCandidateLacksFinalWal() {
         prepare();
         stopPrimary();
-        AgentReport stopped = Objects.requireNonNull(failoverScenario.reports.get(A));
-        failoverScenario.reports.put(A, stopped.with(new AgentReport.Freshness(Duration.ofMillis(200), false)));
+        NodeObservation stopped = Objects.requireNonNull(failoverScenario.reports.get(A));
+        failoverScenario.reports.put(A, stopped.with(new NodeObservation.Freshness(Duration.ofMillis(200), false)));
         failoverScenario.reportPrepared(C, 1, 110);
         assertThat(nodesToDetach(failoverScenario.decide())).containsExactly(C, B);
         failoverScenario.reportDetached(C, 1, 110);
@@ -241,7 +241,7 @@ class SwitchoverPreparationTest {
         stopPrimary();
         failoverScenario.reportFollowing(B, C, 2, 130);
         failoverScenario.reportPrimary(
-                C, 2, 130, new AgentReport.Sender(NEW_QUORUM, Lsn.ZERO, Map.of(B, new Lsn(130))));
+                C, 2, 130, new NodeObservation.Sender(NEW_QUORUM, Lsn.ZERO, Map.of(B, new Lsn(130))));
         failoverScenario.verdict = HealthStatus.HEALTHY;
         assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.VERIFYING);
         assertThat(failoverScenario.record.primaryState().desired()).isEqualTo(NEW_QUORUM);

@@ -2,8 +2,6 @@ package dev.holdfast.failover.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryTimings;
@@ -23,6 +21,8 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.SpareSettings;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
@@ -110,7 +110,7 @@ class SyntheticAgentReportsTest {
                 new Revision(1));
     }
 
-    private Map<NodeId, AgentReport> reports() {
+    private Map<NodeId, NodeObservation> reports() {
         return SyntheticAgentReports.of(members(), record, calls);
     }
 
@@ -169,7 +169,8 @@ class SyntheticAgentReportsTest {
         assertThat(decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
         assertThat(decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
         assertThat(reports())
-                .hasEntrySatisfying(A, report -> assertThat(report.postgres()).isEqualTo(AgentReport.Postgres.RUNNING));
+                .hasEntrySatisfying(
+                        A, report -> assertThat(report.postgres()).isEqualTo(NodeObservation.Postgres.RUNNING));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.holdfast.gateway.control;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.api.openapi.OpenApiConfiguration;
 import dev.holdfast.gateway.control.access.AccessConfiguration;
 import dev.holdfast.gateway.control.access.LoginController;
 import dev.holdfast.gateway.control.apiproxy.ApiProxyConfiguration;
@@ -10,6 +9,7 @@ import dev.holdfast.gateway.control.openapi.RunbookController;
 import dev.holdfast.gateway.control.problem.ProblemConfiguration;
 import dev.holdfast.gateway.control.status.StatusConfiguration;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
+import dev.holdfast.platform.openapi.OpenApiConfiguration;
 import java.time.Duration;
 import org.springdoc.core.configuration.SpringDocConfiguration;
 import org.springdoc.core.properties.SpringDocConfigProperties;

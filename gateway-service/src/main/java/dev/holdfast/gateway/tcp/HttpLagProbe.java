@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.Credentials;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.tcp.TcpListener.ListenerContext;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerPlan;
@@ -12,6 +11,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.PostgresSettings.Listeners;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.client.Credentials;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;

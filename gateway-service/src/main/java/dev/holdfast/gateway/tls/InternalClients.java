@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.tls;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.Credentials;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;

@@ -22,7 +22,7 @@ import dev.holdfast.gateway.http.ProblemResponseHandler;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.rules.RouteSelector;
 import dev.holdfast.gateway.settings.GatewaySettings;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.control;
 
-import dev.holdfast.api.access.TokenDirectory;
-import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.GatewayConfiguration;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.feed.FeedTransport;
+import dev.holdfast.platform.authentication.TokenDirectory;
+import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package dev.holdfast.gateway.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.net.URI;

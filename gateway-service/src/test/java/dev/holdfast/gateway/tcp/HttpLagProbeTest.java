@@ -3,8 +3,8 @@ package dev.holdfast.gateway.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.Credentials;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Objects;

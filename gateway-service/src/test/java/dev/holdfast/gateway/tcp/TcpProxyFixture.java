@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.client.Credentials;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Collection;

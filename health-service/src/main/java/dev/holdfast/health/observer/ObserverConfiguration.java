@@ -6,7 +6,7 @@ import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.SplittableRandom;

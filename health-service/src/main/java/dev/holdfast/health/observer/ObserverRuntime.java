@@ -6,8 +6,8 @@ import dev.holdfast.health.probe.CheckTarget;
 import dev.holdfast.health.probe.ProbeMetrics;
 import dev.holdfast.health.probe.ProbeScheduler;
 import dev.holdfast.health.probe.Prober;
+import dev.holdfast.health.publication.OpinionMetrics;
 import dev.holdfast.health.publication.OpinionPublisher;
-import dev.holdfast.health.publication.PublicationMetrics;
 import dev.holdfast.health.verdict.ObserverAssignment;
 import dev.holdfast.health.watch.OpinionListener;
 import dev.holdfast.health.watch.OpinionTracker;
@@ -70,7 +70,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
                 tracker,
                 context.publishing(),
                 context.clock(),
-                new PublicationMetrics(context.meters()),
+                new OpinionMetrics(context.meters()),
                 restored);
         this.heartbeat =
                 new HeartbeatLoop(self, context.registry(), publisher, this::updateObservers, context.heartbeats());

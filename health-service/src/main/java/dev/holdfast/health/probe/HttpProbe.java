@@ -24,9 +24,9 @@ final class HttpProbe implements ProtocolProbe {
             new HttpDecoderConfig().setMaxHeaderSize(NettyProber.HEADER_LIMIT);
 
     private final SocketConnector connector;
-    private final ConnectionPool pool;
+    private final IdleConnections pool;
 
-    HttpProbe(SocketConnector connector, ConnectionPool pool) {
+    HttpProbe(SocketConnector connector, IdleConnections pool) {
         this.connector = connector;
         this.pool = pool;
     }

@@ -8,7 +8,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import io.netty.handler.codec.DecoderException;
 import java.net.ConnectException;
 import java.net.PortUnreachableException;
@@ -68,7 +68,7 @@ public final class NettyProber implements Prober {
                 .headers(headers ->
                         headers.set("User-Agent", "holdfast-health-check").set("Accept", "*/*"));
         SocketConnector connector = new SocketConnector(loops, bundles);
-        this.http = new HttpProbe(connector, ConnectionPool.withSystemLimit());
+        this.http = new HttpProbe(connector, IdleConnections.withSystemLimit());
         this.tcp = new TcpProbe(connector);
         this.postgres = new SqlProbe(new PostgresProbe(connector), timers);
         this.grpc = new GrpcProbe(requests, bundles);

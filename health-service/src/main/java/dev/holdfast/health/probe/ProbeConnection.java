@@ -42,7 +42,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
     private final CheckTarget target;
     private final Channel channel;
     private final ConnectionState state;
-    private final ConnectionPool pool;
+    private final IdleConnections pool;
     private final byte[] request;
     private final HttpExpectation expected;
     private final Future<?> lifetime;
@@ -61,7 +61,7 @@ final class ProbeConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Must be called on the channel's thread. The connection is no longer reused after {@code lifetime}. */
     ProbeConnection(
-            CheckTarget target, Channel channel, ConnectionState state, Duration lifetime, ConnectionPool pool) {
+            CheckTarget target, Channel channel, ConnectionState state, Duration lifetime, IdleConnections pool) {
         this.target = target;
         this.channel = channel;
         this.state = state;

@@ -81,7 +81,7 @@ public final class ProbeScheduler implements Disposable {
     private final RandomGenerator random;
     private final ProbeMetrics metrics;
     private final long startNanos;
-    private final PauseDetector pauseDetector = new PauseDetector(TICK_INTERVAL);
+    private final PauseRecorder pauseDetector = new PauseRecorder(TICK_INTERVAL);
     private final Map<NodeId, TargetState> states = new HashMap<>();
 
     /** Targets that are waiting for their next check, earliest first. */

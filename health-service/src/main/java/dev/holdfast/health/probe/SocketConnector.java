@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.traffic.NodeTls;
-import dev.holdfast.tls.ClientBundles;
-import dev.holdfast.tls.ClientBundles.ResolvedTls;
+import dev.holdfast.platform.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles.ResolvedTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;

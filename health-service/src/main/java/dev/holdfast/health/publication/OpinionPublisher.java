@@ -65,7 +65,7 @@ public final class OpinionPublisher implements Disposable {
     private final OpinionTracker opinions;
     private final Scheduler worker;
     private final InstantSource clock;
-    private final PublicationMetrics metrics;
+    private final OpinionMetrics metrics;
     private final Set<NodeId> changed = ConcurrentHashMap.newKeySet();
     private final Set<NodeId> redeclared = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean reconcileRequested = new AtomicBoolean();
@@ -97,7 +97,7 @@ public final class OpinionPublisher implements Disposable {
             OpinionTracker opinions,
             Scheduler worker,
             InstantSource clock,
-            PublicationMetrics metrics,
+            OpinionMetrics metrics,
             RestoredState restored) {
         this.self = self;
         this.store = store;

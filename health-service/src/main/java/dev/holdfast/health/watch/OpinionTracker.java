@@ -1,11 +1,11 @@
 package dev.holdfast.health.watch;
 
 import dev.holdfast.health.dependency.DependencyStatus;
-import dev.holdfast.health.isolation.IsolationDecider;
 import dev.holdfast.health.isolation.IsolationDecision;
 import dev.holdfast.health.isolation.IsolationSettings;
 import dev.holdfast.health.isolation.IsolationSnapshot;
 import dev.holdfast.health.isolation.NodeReachability;
+import dev.holdfast.health.isolation.ObserverIsolationDecider;
 import dev.holdfast.health.isolation.ReachabilitySummary;
 import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.health.opinion.DegradationRule;
@@ -362,7 +362,7 @@ public final class OpinionTracker implements CheckListener {
                 .waitingSince
                 .filter(since -> now.minus(since).compareTo(ISOLATION_DECISION_TIMEOUT) > 0)
                 .isEmpty();
-        IsolationDecision decision = IsolationDecider.decide(
+        IsolationDecision decision = ObserverIsolationDecider.decide(
                 new IsolationSnapshot(reachability(now), false, suspectedSince, canWait, settings));
         return switch (decision) {
             case IsolationDecision.Connected _ -> true;
@@ -410,7 +410,7 @@ public final class OpinionTracker implements CheckListener {
     }
 
     private void rejoinIfConnected(Duration now) {
-        IsolationDecision decision = IsolationDecider.decide(new IsolationSnapshot(
+        IsolationDecision decision = ObserverIsolationDecider.decide(new IsolationSnapshot(
                 new ReachabilitySummary(now, nodeReachability(now, false)), true, isolatedAt, false, settings));
         if (decision instanceof IsolationDecision.Connected connected) {
             rejoinedAt = now;
@@ -445,7 +445,7 @@ public final class OpinionTracker implements CheckListener {
         return tracked.entrySet().stream()
                 .filter(entry -> entry.getValue().checkState.isPossiblyUnreachable())
                 .map(Map.Entry::getKey)
-                .limit(IsolationDecider.MAX_EXTRA_CHECKS)
+                .limit(ObserverIsolationDecider.MAX_EXTRA_CHECKS)
                 .collect(Collectors.toUnmodifiableSet());
     }
 

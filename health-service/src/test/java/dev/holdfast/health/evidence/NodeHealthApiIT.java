@@ -13,7 +13,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.HealthServiceApplication;
 import dev.holdfast.model.alert.AlertType;
@@ -33,6 +32,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.postgres.PostgresForTests;

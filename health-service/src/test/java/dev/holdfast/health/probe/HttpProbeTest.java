@@ -7,7 +7,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import io.netty.resolver.AddressResolver;
 import io.netty.resolver.AddressResolverGroup;
 import io.netty.resolver.InetNameResolver;
@@ -38,7 +38,7 @@ class HttpProbeTest {
         HttpProbe http = new HttpProbe(
                 new SocketConnector(
                         loops, ClientBundles.NONE, TcpClient.newConnection().resolver(new Resolvers())),
-                ConnectionPool.withSystemLimit());
+                IdleConnections.withSystemLimit());
         DisposableServer old = serve("127.0.0.1", 0);
         DisposableServer moved = serve("127.0.0.2", old.port());
         CheckTarget target = new CheckTarget(

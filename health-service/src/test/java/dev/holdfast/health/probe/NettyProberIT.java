@@ -16,7 +16,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -14,7 +14,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresServer;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

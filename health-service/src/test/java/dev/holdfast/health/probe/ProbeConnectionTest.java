@@ -36,7 +36,7 @@ class ProbeConnectionTest {
 
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
-    private final ConnectionPool pool = new ConnectionPool(4);
+    private final IdleConnections pool = new IdleConnections(4);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final AtomicReference<String> result = new AtomicReference<>("nothing yet");
     private ProbeConnection connection;

@@ -50,7 +50,7 @@ class LostCommitResponseTest implements OpinionListener {
             tracker,
             time,
             clock,
-            new PublicationMetrics(new SimpleMeterRegistry()),
+            new OpinionMetrics(new SimpleMeterRegistry()),
             RestoredState.NONE);
 
     private boolean dropResponses;

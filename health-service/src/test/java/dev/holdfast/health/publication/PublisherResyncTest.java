@@ -43,7 +43,7 @@ class PublisherResyncTest {
                     RestoredState.NONE),
             time,
             clock,
-            new PublicationMetrics(new SimpleMeterRegistry()),
+            new OpinionMetrics(new SimpleMeterRegistry()),
             RestoredState.NONE);
 
     private int fullReads;

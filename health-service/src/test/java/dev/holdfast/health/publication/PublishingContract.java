@@ -97,7 +97,7 @@ abstract class PublishingContract {
                     tracker,
                     worker,
                     clock(),
-                    new PublicationMetrics(new SimpleMeterRegistry()),
+                    new OpinionMetrics(new SimpleMeterRegistry()),
                     RestoredState.NONE);
             opened.add(publisher);
             opened.add(worker);

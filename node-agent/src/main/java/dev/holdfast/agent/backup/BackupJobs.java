@@ -1,6 +1,6 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
@@ -113,7 +113,7 @@ final class BackupJobs implements AutoCloseable {
     }
 
     private interface Work {
-        JobStatus run(Progress progress) throws IOException, PostgresException, InterruptedException;
+        JobStatus run(ProgressListener progress) throws IOException, PostgresException, InterruptedException;
     }
 
     private final class Job {

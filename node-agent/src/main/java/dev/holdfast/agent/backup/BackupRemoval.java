@@ -1,7 +1,7 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.DamagedBackupException;
-import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
@@ -33,7 +33,7 @@ final class BackupRemoval {
     }
 
     /** Applies retention as of {@code now}, and describes the result. */
-    String applyRetention(BackupSettings settings, Instant now, Progress progress)
+    String applyRetention(BackupSettings settings, Instant now, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
         if (catalog.backups().isEmpty()) {
@@ -110,7 +110,8 @@ final class BackupRemoval {
      *
      * @throws PostgresException if they are still needed, or if the backup that replaces them is damaged or unreadable
      */
-    String delete(List<String> labels, Progress progress) throws IOException, PostgresException, InterruptedException {
+    String delete(List<String> labels, ProgressListener progress)
+            throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
         Optional<RecoveryPlan> replacement = requireDeletable(catalog, labels);
         if (replacement.isPresent()) {

@@ -1,7 +1,7 @@
 package dev.holdfast.agent.backup;
 
 import dev.holdfast.agent.backup.storage.DamagedBackupException;
-import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.backup.storage.Repositories;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.postgres.PostgresBinaries;
@@ -92,7 +92,7 @@ final class BackupTasks implements JobRunner {
     }
 
     @Override
-    public JobStatus run(UUID id, JobRequest request, Progress progress)
+    public JobStatus run(UUID id, JobRequest request, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         BackupLocation location = request.location();
         return switch (request.action()) {
@@ -139,7 +139,11 @@ final class BackupTasks implements JobRunner {
     }
 
     private JobStatus backUp(
-            UUID id, BackupLocation location, Repository repository, JobAction.TakeBackup request, Progress progress)
+            UUID id,
+            BackupLocation location,
+            Repository repository,
+            JobAction.TakeBackup request,
+            ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
         if (takenBy(id, catalog).isEmpty()) {
@@ -243,7 +247,7 @@ final class BackupTasks implements JobRunner {
         return "Snapshot " + name + " is no longer exempt from retention.";
     }
 
-    private String stage(UUID id, BackupLocation source, JobAction.StageRestore request, Progress progress)
+    private String stage(UUID id, BackupLocation source, JobAction.StageRestore request, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         if (staged.isStaged(id) || staged.isInstalled(id)) {
             return "The data is already restored to " + request.target().describe() + ".";
@@ -316,7 +320,11 @@ final class BackupTasks implements JobRunner {
     }
 
     private JobStatus verify(
-            UUID id, BackupLocation location, Repository repository, JobAction.VerifyBackup request, Progress progress)
+            UUID id,
+            BackupLocation location,
+            Repository repository,
+            JobAction.VerifyBackup request,
+            ProgressListener progress)
             throws PostgresException, InterruptedException {
         Instant startedAt = clock.instant();
         List<String> checks = new ArrayList<>();
@@ -429,7 +437,7 @@ final class BackupTasks implements JobRunner {
 
     /** Lists the repository. Just after a promotion, waits for the agents to archive the former primary's last WAL. */
     private BackupCatalog listForRecovery(
-            Repository repository, BackupLocation location, Optional<ClusterHistory> history, Progress progress)
+            Repository repository, BackupLocation location, Optional<ClusterHistory> history, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         BackupCatalog catalog = repository.list();
         archive.requirePresent(location, catalog);

@@ -1,6 +1,6 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import java.sql.Connection;
@@ -49,7 +49,7 @@ final class IntegrityCheck {
      * @param checks receives a summary of what passed
      * @param skipped receives what could not be checked, and why
      */
-    List<String> run(List<String> checks, List<String> skipped, Progress progress)
+    List<String> run(List<String> checks, List<String> skipped, ProgressListener progress)
             throws SQLException, PostgresException {
         if (client.queryValue(UNLIMITED, "SELECT 1 FROM pg_available_extensions WHERE name = 'amcheck'")
                 .isEmpty()) {
@@ -91,7 +91,7 @@ final class IntegrityCheck {
         return foundCorruptTable;
     }
 
-    private void check(String database, Connection connection, Progress progress) throws SQLException {
+    private void check(String database, Connection connection, ProgressListener progress) throws SQLException {
         List<Relation> found = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             // The database's owner may have set a search path that leads a superuser to the owner's functions.

@@ -1,6 +1,6 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.api.backup.JobRequest;
 import dev.holdfast.api.backup.JobStatus;
@@ -11,7 +11,7 @@ import java.util.UUID;
 interface JobRunner {
 
     /** Runs the job to its end, and returns its final status. An interrupt cancels it. */
-    JobStatus run(UUID id, JobRequest request, Progress progress)
+    JobStatus run(UUID id, JobRequest request, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException;
 
     /** Deletes the data that the job has staged, if any. */

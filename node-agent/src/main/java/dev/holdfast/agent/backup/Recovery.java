@@ -1,6 +1,6 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.backup.storage.Repository;
 import dev.holdfast.agent.backup.storage.WalFiles;
 import dev.holdfast.agent.disk.DurableFile;
@@ -73,7 +73,7 @@ final class Recovery {
     private final PostgresBinaries binaries;
     private final Repository repository;
     private final IsolatedServer server;
-    private final Progress progress;
+    private final ProgressListener progress;
     private final NavigableSet<String> suspects = new TreeSet<>();
 
     Recovery(
@@ -81,7 +81,7 @@ final class Recovery {
             PostgresBinaries binaries,
             Repository repository,
             IsolatedServer server,
-            Progress progress) {
+            ProgressListener progress) {
         this.local = local;
         this.binaries = binaries;
         this.repository = repository;

@@ -1,6 +1,6 @@
 package dev.holdfast.agent.backup;
 
-import dev.holdfast.agent.backup.storage.Progress;
+import dev.holdfast.agent.backup.storage.ProgressListener;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.postgres.ControlFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
@@ -90,7 +90,7 @@ final class RestorePreview {
      * @param declared the cluster's declared server parameters
      * @throws PostgresException if the data is not staged, the server does not start, or the disk is almost full
      */
-    String serve(UUID restore, BaseParameters base, Map<String, String> declared, Progress progress)
+    String serve(UUID restore, BaseParameters base, Map<String, String> declared, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         lock.lockInterruptibly();
         try {

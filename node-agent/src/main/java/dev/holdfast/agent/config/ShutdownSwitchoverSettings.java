@@ -1,6 +1,6 @@
 package dev.holdfast.agent.config;
 
-import dev.holdfast.client.Credentials;
+import dev.holdfast.platform.client.Credentials;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.holdfast.agent.artifact;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.model.deployment.Artifact;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

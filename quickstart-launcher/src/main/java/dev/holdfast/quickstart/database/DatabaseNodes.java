@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.database;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.region.Layout;
@@ -27,7 +27,7 @@ public final class DatabaseNodes {
 
     /** Returns the settings of an agent that runs the {@code postgres} and {@code initdb} in {@code binDir}. */
     public static Map<String, Object> settings(
-            int number, DataDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
+            int number, QuickstartDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
         Map<String, Object> settings = commonSettings(DatabaseCluster.ID, Layout.databaseNode(number), data, binDir);
         settings.put("server.port", ports.agent(number));
         settings.put("holdfast.agent.postgres.port", ports.database(number));
@@ -36,7 +36,7 @@ public final class DatabaseNodes {
     }
 
     /** Returns an agent's settings without its ports and password, in a mutable map. */
-    static Map<String, Object> commonSettings(String cluster, String node, DataDirectory data, Path binDir)
+    static Map<String, Object> commonSettings(String cluster, String node, QuickstartDirectory data, Path binDir)
             throws IOException {
         Path directory = data.subdirectory(node);
         Map<String, Object> settings = new HashMap<>();

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.database;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.Jvm;
@@ -20,7 +20,7 @@ public final class LedgerProcess {
     private LedgerProcess() {}
 
     /** Returns the definition of a process that runs the ledger from the launcher's jar. */
-    public static ProcessDefinition definition(Path jar, DataDirectory data, Secrets secrets, Ports ports)
+    public static ProcessDefinition definition(Path jar, QuickstartDirectory data, Secrets secrets, Ports ports)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(Jvm.executable()));
         command.addAll(Jvm.COMMON_OPTIONS);

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.database;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
@@ -41,7 +41,7 @@ public final class StoreCluster {
      *
      * @throws ProcessFailedException if etcd is not on the {@code PATH}
      */
-    public static ProcessDefinition etcd(DataDirectory data, Ports ports, HttpClient client)
+    public static ProcessDefinition etcd(QuickstartDirectory data, Ports ports, HttpClient client)
             throws ProcessFailedException {
         Path program = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .map(directory -> Path.of(directory, ETCD).toAbsolutePath())
@@ -65,7 +65,7 @@ public final class StoreCluster {
 
     /** Returns the settings of a node's agent. Nodes are numbered from 1. */
     public static Map<String, Object> agentSettings(
-            int number, DataDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
+            int number, QuickstartDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
         Map<String, Object> settings = DatabaseNodes.commonSettings(CLUSTER, Layout.storeNode(number), data, binDir);
         settings.put("server.port", ports.storeAgent(number));
         settings.put("holdfast.agent.postgres.port", ports.storeServer(number));

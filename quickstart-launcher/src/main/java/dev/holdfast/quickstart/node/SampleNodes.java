@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.node;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
@@ -63,7 +63,7 @@ public final class SampleNodes {
 
     /** Defines the first {@code count} nodes, which run {@link SampleNode} from the launcher's jar. */
     public static List<ProcessDefinition> processDefinitions(
-            int count, Path jar, DataDirectory data, Ports ports, HttpClient client) {
+            int count, Path jar, QuickstartDirectory data, Ports ports, HttpClient client) {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
             String name = name(number);

@@ -1,8 +1,8 @@
 package dev.holdfast.quickstart.postgres;
 
-import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
@@ -42,14 +42,14 @@ public final class EmbeddedStore {
 
     private static final Duration STOP_GRACE = Duration.ofSeconds(15);
 
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Secrets secrets;
     private final int port;
-    private final PostgresBinaries binaries;
+    private final BundledPostgres binaries;
     private final List<String> userPrefix;
 
     private EmbeddedStore(
-            DataDirectory data, Secrets secrets, int port, PostgresBinaries binaries, List<String> userPrefix) {
+            QuickstartDirectory data, Secrets secrets, int port, BundledPostgres binaries, List<String> userPrefix) {
         this.data = data;
         this.secrets = secrets;
         this.port = port;
@@ -58,10 +58,11 @@ public final class EmbeddedStore {
     }
 
     /** Unpacks the binaries and initializes the data directory, unless an earlier start has done so. */
-    public static EmbeddedStore prepare(DataDirectory data, Secrets secrets, int port, ProcessSupervisor supervisor)
+    public static EmbeddedStore prepare(
+            QuickstartDirectory data, Secrets secrets, int port, ProcessSupervisor supervisor)
             throws IOException, InterruptedException, ProcessFailedException {
-        PostgresBinaries binaries = unpack(data);
-        EmbeddedStore store = new EmbeddedStore(data, secrets, port, binaries, UnprivilegedUser.commandPrefix());
+        BundledPostgres binaries = unpack(data);
+        EmbeddedStore store = new EmbeddedStore(data, secrets, port, binaries, UserNamespace.commandPrefix());
         if (!Files.exists(store.dataDirectory())) {
             store.initialize(supervisor);
         }
@@ -69,12 +70,12 @@ public final class EmbeddedStore {
     }
 
     /** Unpacks only the binaries, and returns their directory. */
-    public static Path prepareBinaries(DataDirectory data) throws IOException {
+    public static Path prepareBinaries(QuickstartDirectory data) throws IOException {
         return unpack(data).binDir();
     }
 
-    private static PostgresBinaries unpack(DataDirectory data) throws IOException {
-        return PostgresBinaries.unpack(data.file("postgres-" + MAJOR_VERSION + "-programs"));
+    private static BundledPostgres unpack(QuickstartDirectory data) throws IOException {
+        return BundledPostgres.unpack(data.file("postgres-" + MAJOR_VERSION + "-programs"));
     }
 
     /** Returns the directory with the binaries, for use by other servers. */

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.process;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,8 @@ public final class OrphanedProcesses {
     private OrphanedProcesses() {}
 
     /** Stops the processes and reports them. Unrelated processes that have reused a PID are ignored. */
-    public static void stop(DataDirectory data, Consumer<String> progress) throws IOException, InterruptedException {
+    public static void stop(QuickstartDirectory data, Consumer<String> progress)
+            throws IOException, InterruptedException {
         ProcessTable table = new ProcessTable(data);
         List<ProcessHandle> orphans = new ArrayList<>();
         List<String> names = new ArrayList<>();

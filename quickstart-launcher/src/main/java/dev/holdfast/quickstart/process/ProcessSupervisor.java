@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.process;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.process.ProcessTable.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +60,8 @@ public final class ProcessSupervisor implements AutoCloseable {
     private final Map<String, SupervisedProcess> supervised = new LinkedHashMap<>();
     private boolean stopping;
 
-    public ProcessSupervisor(DataDirectory data, Consumer<String> progress, LongSupplier nanoClock) throws IOException {
+    public ProcessSupervisor(QuickstartDirectory data, Consumer<String> progress, LongSupplier nanoClock)
+            throws IOException {
         this.workingDirectory = data.root();
         this.table = new ProcessTable(data);
         this.watchdog = new OrphanWatchdog(data.logFile("guard"));

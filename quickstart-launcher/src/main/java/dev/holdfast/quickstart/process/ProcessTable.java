@@ -1,8 +1,8 @@
 package dev.holdfast.quickstart.process;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class ProcessTable {
     private final Path processes;
     private final Path startTimes;
 
-    ProcessTable(DataDirectory data) {
+    ProcessTable(QuickstartDirectory data) {
         this.processes = data.file("processes.json");
         this.startTimes = data.file("process-start-times.json");
     }

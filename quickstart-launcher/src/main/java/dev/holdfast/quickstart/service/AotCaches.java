@@ -1,8 +1,8 @@
 package dev.holdfast.quickstart.service;
 
-import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.data.FileTree;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
@@ -39,7 +39,7 @@ public final class AotCaches {
     private static final int PARALLELISM = 2;
 
     private final Path home;
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final ProcessSupervisor supervisor;
     private final Consumer<String> progress;
 
@@ -47,7 +47,7 @@ public final class AotCaches {
     private final Set<String> prepared = ConcurrentHashMap.newKeySet();
 
     /** {@code home} is the root of the repository. The supervisor runs the processes that create the caches. */
-    public AotCaches(Path home, DataDirectory data, ProcessSupervisor supervisor, Consumer<String> progress) {
+    public AotCaches(Path home, QuickstartDirectory data, ProcessSupervisor supervisor, Consumer<String> progress) {
         this.home = home;
         this.data = data;
         this.supervisor = supervisor;

@@ -1,9 +1,9 @@
 package dev.holdfast.quickstart.service;
 
-import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
@@ -55,14 +55,14 @@ public final class CompactRuntime {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Map<String, ExtractedService> services;
     private final boolean caches;
 
     /** Programs that were started without an archive and record their classes. */
     private final List<String> recording = new ArrayList<>();
 
-    private CompactRuntime(DataDirectory data, Map<String, ExtractedService> services, boolean caches) {
+    private CompactRuntime(QuickstartDirectory data, Map<String, ExtractedService> services, boolean caches) {
         this.data = data;
         this.services = services;
         this.caches = caches;
@@ -74,7 +74,7 @@ public final class CompactRuntime {
      * @param home the root of the repository
      * @param caches whether CDS archives are used and created
      */
-    public static CompactRuntime prepare(Path home, DataDirectory data, boolean caches) throws IOException {
+    public static CompactRuntime prepare(Path home, QuickstartDirectory data, boolean caches) throws IOException {
         List<String> modules =
                 Stream.concat(COMBINED.stream(), Stream.of(Services.AGENT)).toList();
         Path launcher = Services.jar(home, Services.LAUNCHER);

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.service;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.database.StoreCluster;
@@ -65,7 +65,7 @@ public final class Services {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Secrets secrets;
     private final Ports ports;
     private final Layout layout;
@@ -82,7 +82,7 @@ public final class Services {
      * @param caches provides the launch arguments of each service
      */
     public Services(
-            DataDirectory data,
+            QuickstartDirectory data,
             Secrets secrets,
             Ports ports,
             Layout layout,

@@ -12,7 +12,7 @@ class TopologyTest {
 
     @Test
     void acceptsOnlyTheTopologyThatCreatedTheDirectory(@TempDir Path directory) throws IOException {
-        try (DataDirectory data = DataDirectory.open(directory)) {
+        try (QuickstartDirectory data = QuickstartDirectory.open(directory)) {
             data.requireTopology("./quickstart");
             Files.createFile(data.file("secrets.json"));
             data.requireTopology("./quickstart");
@@ -27,7 +27,7 @@ class TopologyTest {
     void recognizesTwoRegionsInADirectoryWithoutARecord(@TempDir Path directory) throws IOException {
         Files.createFile(directory.resolve("secrets.json"));
         Files.createDirectory(directory.resolve("host-east"));
-        try (DataDirectory data = DataDirectory.open(directory)) {
+        try (QuickstartDirectory data = QuickstartDirectory.open(directory)) {
             assertThatIOException()
                     .isThrownBy(() -> data.requireTopology("./quickstart"))
                     .withMessageContaining("holds the data of \"./quickstart --regions 2\"");

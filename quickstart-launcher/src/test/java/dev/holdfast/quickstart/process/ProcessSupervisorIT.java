@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +27,12 @@ class ProcessSupervisorIT {
     private Path directory;
 
     private final List<String> messages = new CopyOnWriteArrayList<>();
-    private DataDirectory data;
+    private QuickstartDirectory data;
     private ProcessSupervisor supervisor;
 
     @BeforeEach
     void open() throws IOException {
-        data = DataDirectory.open(directory.resolve("data"));
+        data = QuickstartDirectory.open(directory.resolve("data"));
         supervisor = new ProcessSupervisor(data, messages::add, System::nanoTime);
     }
 

@@ -3,7 +3,7 @@ package dev.holdfast.quickstart.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ class CompactRuntimeTest {
 
     @Test
     void excludesAutoConfigurationsThatOnlyOtherServicesHave(@TempDir Path home) throws IOException {
-        try (DataDirectory data = buildAll(home)) {
+        try (QuickstartDirectory data = buildAll(home)) {
             build(home, Services.GATEWAY, "Routing");
 
             CompactRuntime runtime = CompactRuntime.prepare(home, data, true);
@@ -33,7 +33,7 @@ class CompactRuntimeTest {
 
     @Test
     void usesAnArchiveUntilTheBuildChanges(@TempDir Path home) throws IOException {
-        try (DataDirectory data = buildAll(home)) {
+        try (QuickstartDirectory data = buildAll(home)) {
             assertThat(CompactRuntime.prepare(home, data, true).combinedCommand())
                     .doesNotContain(USE_ARCHIVE);
             Files.createFile(data.file("runtime/services.jsa"));
@@ -50,7 +50,7 @@ class CompactRuntimeTest {
         }
     }
 
-    private static DataDirectory buildAll(Path home) throws IOException {
+    private static QuickstartDirectory buildAll(Path home) throws IOException {
         for (String module : List.of(
                 Services.GATEWAY,
                 Services.REGION,
@@ -60,7 +60,7 @@ class CompactRuntimeTest {
                 Services.LAUNCHER)) {
             build(home, module, "Shared");
         }
-        return DataDirectory.open(home.resolve("data"));
+        return QuickstartDirectory.open(home.resolve("data"));
     }
 
     /** Writes an executable jar with one library, which registers an auto-configuration of the same name. */

@@ -2,9 +2,9 @@ package dev.holdfast.region.deployment;
 
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.NodeTrafficView;
-import dev.holdfast.client.CallFailures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.client.CallFailures;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

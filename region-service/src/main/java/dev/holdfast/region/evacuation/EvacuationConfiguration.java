@@ -2,12 +2,12 @@ package dev.holdfast.region.evacuation;
 
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.replication.PrimariesApi;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
-import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;

@@ -1,8 +1,6 @@
 package dev.holdfast.region.evacuation;
 
 import dev.holdfast.api.replication.PrimariesApi;
-import dev.holdfast.client.CallFailures;
-import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -10,6 +8,8 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.client.ServiceReplicas;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.holdfast.region.matrix;
 
 import dev.holdfast.api.replication.ReplicationApi;
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.HttpClients;
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.region.load.RegionTrafficPoller;

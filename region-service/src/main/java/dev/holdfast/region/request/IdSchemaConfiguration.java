@@ -1,6 +1,6 @@
 package dev.holdfast.region.request;
 
-import dev.holdfast.api.openapi.OpenApiConfiguration;
+import dev.holdfast.platform.openapi.OpenApiConfiguration;
 import dev.holdfast.region.deployment.model.DeploymentId;
 import dev.holdfast.region.evacuation.model.EvacuationId;
 import dev.holdfast.region.safety.SafetyRuleId;

@@ -6,7 +6,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -2,9 +2,9 @@ package dev.holdfast.region.synchronization;
 
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.platform.tls.ClientBundles;
+import dev.holdfast.platform.tls.ClientBundles.ResolvedTls;
 import dev.holdfast.region.synchronization.JoiningNode.HookRequest;
-import dev.holdfast.tls.ClientBundles;
-import dev.holdfast.tls.ClientBundles.ResolvedTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -3,10 +3,10 @@ package dev.holdfast.region.evacuation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.replication.PrimariesApi;
-import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.client.ServiceReplicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.holdfast.api.access;
 
+import dev.holdfast.model.postgres.Digest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -65,6 +66,8 @@ public enum Scope {
             "GET /api/v1/host/instances/*/output");
 
     @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of immutable patterns.
+    private static final int SHA256_BYTES = 32;
+
     private final List<Pattern> requests;
 
     /** Each request is a method and a path in which {@code *} matches one segment. */
@@ -95,7 +98,7 @@ public enum Scope {
      * derive another scope's token.
      */
     public String deriveToken(String serviceToken) {
-        return TokenDirectory.sha256(id() + ":" + serviceToken);
+        return Digest.of(id() + ":" + serviceToken, SHA256_BYTES);
     }
 
     boolean matchesRequest(String method, String path) {

@@ -2,8 +2,8 @@ package dev.holdfast.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.FileTree;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.port.Ports;
@@ -43,7 +43,7 @@ public final class CompactInstallation implements AutoCloseable {
 
     private final Path home;
     private final Ports ports;
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
     private final ControlApi control;
@@ -57,7 +57,7 @@ public final class CompactInstallation implements AutoCloseable {
     public CompactInstallation(Path directory, Path home) throws IOException {
         this.home = home;
         ports = RunningQuickstart.freePorts();
-        data = DataDirectory.open(directory);
+        data = QuickstartDirectory.open(directory);
         secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);

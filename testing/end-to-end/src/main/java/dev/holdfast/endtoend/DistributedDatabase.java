@@ -3,7 +3,7 @@ package dev.holdfast.endtoend;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.quickstart.data.Secrets;
-import dev.holdfast.quickstart.postgres.PostgresBinaries;
+import dev.holdfast.quickstart.postgres.BundledPostgres;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.service.Services;
 import dev.holdfast.testing.FreePort;
@@ -53,7 +53,7 @@ public final class DistributedDatabase implements AutoCloseable {
         this.suite = suite;
         this.control = new DatabaseControl(suite.control());
         this.binDir =
-                PostgresBinaries.unpack(suite.data().file("postgres-programs")).binDir();
+                BundledPostgres.unpack(suite.data().file("postgres-programs")).binDir();
         this.listener = FreePort.find();
         this.password = suite.secrets().get(Secrets.DATABASE);
     }

@@ -2,7 +2,7 @@ package dev.holdfast.endtoend;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.postgres.EmbeddedStore;
 import dev.holdfast.quickstart.process.Jvm;
@@ -82,7 +82,7 @@ public final class DistributedSuite implements AutoCloseable {
     private final int controlPort = FreePort.find();
     private final Set<String> restartKeys = ConcurrentHashMap.newKeySet();
     private volatile boolean nodesSynchronized;
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
     private final AotCaches caches;
@@ -90,7 +90,7 @@ public final class DistributedSuite implements AutoCloseable {
     private final int storePort = FreePort.find();
 
     private DistributedSuite(Path directory) throws IOException {
-        data = DataDirectory.open(directory);
+        data = QuickstartDirectory.open(directory);
         secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
@@ -336,7 +336,7 @@ public final class DistributedSuite implements AutoCloseable {
         return environment;
     }
 
-    DataDirectory data() {
+    QuickstartDirectory data() {
         return data;
     }
 

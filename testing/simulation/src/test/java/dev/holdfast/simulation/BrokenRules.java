@@ -1,7 +1,7 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.FailoverSafetyRules;
-import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Instant;
@@ -22,7 +22,7 @@ enum BrokenRules {
     }),
     GUARANTEES_UNCONFIRMED_QUORUM(new FailoverSafetyRules() {
         @Override
-        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, AgentReport primary) {
+        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
             return true;
         }
     }),
@@ -32,7 +32,7 @@ enum BrokenRules {
      */
     GUARANTEES_QUORUM_BEFORE_CATCH_UP(new FailoverSafetyRules() {
         @Override
-        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, AgentReport primary) {
+        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
             return primary.acceptedToken().step() >= primaryState.desiredSinceStep()
                     && primary.sender()
                             .filter(sender -> sender.effective().equals(primaryState.desired()))

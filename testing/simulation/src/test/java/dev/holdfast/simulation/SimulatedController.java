@@ -2,11 +2,11 @@ package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.PoolerPauseResult;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -28,9 +28,9 @@ final class SimulatedController {
     private static final int NEVER = 0;
 
     /** The time from one poll to the response to the next poll, as in the real service. */
-    private static final long RESPONSE_DEADLINE = INTERVAL + AgentReport.Freshness.MAX_RESPONSE_TIME.toMillis();
+    private static final long RESPONSE_DEADLINE = INTERVAL + NodeObservation.Freshness.MAX_RESPONSE_TIME.toMillis();
 
-    private record ReceivedReport(AgentReport report, long requestedAt) {}
+    private record ReceivedReport(NodeObservation report, long requestedAt) {}
 
     final String name;
     private final SimulationWorld world;
@@ -125,7 +125,7 @@ final class SimulatedController {
     }
 
     private void sendReport(SimulatedNode node, long requestedAt, long expectedIncarnation) {
-        AgentReport report = node.report();
+        NodeObservation report = node.report();
         world.network.send(node.name, name, () -> {
             ReceivedReport before = receivedReports.get(node.id);
             if (expectedIncarnation == incarnation && (before == null || before.requestedAt() <= requestedAt)) {
@@ -176,8 +176,8 @@ final class SimulatedController {
     }
 
     /** Returns the reports of the agents that would respond to a query. */
-    Map<NodeId, AgentReport> freshReports() {
-        Map<NodeId, AgentReport> reports =
+    Map<NodeId, NodeObservation> freshReports() {
+        Map<NodeId, NodeObservation> reports =
                 new HashMap<>(snapshot(world.store.record()).reports());
         reports.values()
                 .removeIf(report -> report.age().compareTo(world.policy.timing().freshness()) > 0);
@@ -210,12 +210,13 @@ final class SimulatedController {
     }
 
     private FailoverSnapshot snapshot(PrimaryRecord record) {
-        Map<NodeId, AgentReport> reports = new HashMap<>();
+        Map<NodeId, NodeObservation> reports = new HashMap<>();
         receivedReports.forEach((node, received) -> {
             long age = world.now() - received.requestedAt();
             reports.put(
                     node,
-                    received.report().with(new AgentReport.Freshness(Duration.ofMillis(age), age > RESPONSE_DEADLINE)));
+                    received.report()
+                            .with(new NodeObservation.Freshness(Duration.ofMillis(age), age > RESPONSE_DEADLINE)));
         });
         return new FailoverSnapshot(
                 world.store.clock(),

@@ -1,9 +1,9 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.DataLossExposure;
@@ -184,7 +184,7 @@ final class SimulatedNode {
 
     // ---- the agent ----
 
-    AgentReport report() {
+    NodeObservation report() {
         SimulatedNode source = upstream;
         boolean streams = role == Role.STANDBY
                 && postgres == Postgres.RUNNING
@@ -192,13 +192,13 @@ final class SimulatedNode {
                 && source == receivesFrom
                 && SynchronousCommit.isConnected(world.now(), receivedAt);
         boolean isPrimary = role == Role.PRIMARY && postgres == Postgres.RUNNING && commit.isSettled();
-        return new AgentReport(
+        return new NodeObservation(
                 id,
                 accepted,
                 postgres,
                 role,
                 promotable(),
-                new AgentReport.WalEnd(
+                new NodeObservation.WalEnd(
                         stoppedCleanly,
                         postgres == Postgres.RUNNING || stoppedCleanly
                                 ? new WalPosition(timeline, new Lsn(flushed))
@@ -207,10 +207,10 @@ final class SimulatedNode {
                         Optional.empty()),
                 streams ? Optional.of(Objects.requireNonNull(source).id) : Optional.empty(),
                 isPrimary
-                        ? Optional.of(new AgentReport.Sender(
+                        ? Optional.of(new NodeObservation.Sender(
                                 commit.effective(), new Lsn(commit.since()), commit.connected(world.now())))
                         : Optional.empty(),
-                new AgentReport.Clock(Long.toString(instance), Duration.ofMillis(clock() - agentStartedAt)),
+                new NodeObservation.Clock(Long.toString(instance), Duration.ofMillis(clock() - agentStartedAt)),
                 new DataLossExposure(
                         leased ? Optional.of(Duration.ofMillis(Math.max(0, leaseUntil - clock()))) : Optional.empty(),
                         lastKnownLsn,
@@ -236,12 +236,12 @@ final class SimulatedNode {
                                         .map(ReplicationSlot::name)
                                         .toList())
                                 .withReplicationSlots(Optional.of(slots(isPrimary)))),
-                new AgentReport.MaintenanceState(
+                new NodeObservation.MaintenanceState(
                         Optional.ofNullable(clonedBy),
                         postgres == Postgres.RUNNING ? Optional.ofNullable(lastRestartId) : Optional.empty(),
                         Optional.empty(),
                         Set.of()),
-                new AgentReport.Freshness(Duration.ZERO, false));
+                new NodeObservation.Freshness(Duration.ZERO, false));
     }
 
     /** A third of the nodes cannot synchronize the primary's failover slot. */

@@ -2,9 +2,9 @@ package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.FailoverDecider;
-import dev.holdfast.failover.promotion.model.AgentReport;
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
@@ -114,7 +114,7 @@ final class SimulatedOperator {
             return;
         }
         Instant now = world.store.clock();
-        Map<NodeId, AgentReport> reports = controller.freshReports();
+        Map<NodeId, NodeObservation> reports = controller.freshReports();
         Map<NodeId, HealthStatus> verdicts =
                 world.members.stream().map(Member::id).collect(Collectors.toMap(node -> node, world::verdict));
         if (BootstrapDecision.decideAdoption(now, world.policy, world.members, reports, verdicts)

@@ -1,7 +1,7 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;

@@ -106,7 +106,7 @@ public final class ArchitectureRules {
 
     private ArchitectureRules() {}
 
-    /** Services share only {@code shared-model} and communicate over HTTP. */
+    /** Services share only {@code shared-model} and the platform, and communicate over HTTP. */
     public static ArchRule importsNoOtherServiceThan(String own) {
         String[] others = SERVICES.stream()
                 .filter(service -> !service.equals(own))

@@ -2,9 +2,9 @@ package dev.holdfast.failover.drill.decision;
 
 import dev.holdfast.api.RoutingControlView;
 import dev.holdfast.failover.drplan.decision.CallResult;
-import dev.holdfast.failover.drplan.decision.ControlSetting;
 import dev.holdfast.failover.drplan.decision.PlanAction;
 import dev.holdfast.failover.drplan.decision.PlanCall;
+import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.decision.RoutingStep;
 import dev.holdfast.failover.drplan.decision.RunSnapshot;
 import dev.holdfast.failover.drplan.decision.RunStep;
@@ -64,7 +64,7 @@ final class UndoStep extends RunStep {
     }
 
     private RoutingControlView control() {
-        return ControlSetting.read(snapshot.view(), declared.control().orElseThrow());
+        return RoutingControlState.read(snapshot.view(), declared.control().orElseThrow());
     }
 
     @Override
@@ -79,17 +79,17 @@ final class UndoStep extends RunStep {
                     .map(ended -> ended.state() == StepState.SUCCEEDED ? describe(control) : ended);
         }
         boolean ours = control.reason().equals(Optional.of(snapshot.reason()))
-                && ControlSetting.of(control)
-                        .equals(ControlSetting.of(declared.routingControl().orElseThrow()));
+                && RoutingControlState.of(control)
+                        .equals(RoutingControlState.of(declared.routingControl().orElseThrow()));
         return ours && !isRestored(control) ? failure(PlanAction.SetControl.class) : Optional.of(describe(control));
     }
 
     private boolean isRestored(RoutingControlView control) {
-        return ControlSetting.of(control).equals(RoutingStep.previousSetting(undone));
+        return RoutingControlState.of(control).equals(RoutingStep.previousSetting(undone));
     }
 
     private StepResult describe(RoutingControlView control) {
-        String state = "Routing control " + control.id() + " is " + ControlSetting.of(control);
+        String state = "Routing control " + control.id() + " is " + RoutingControlState.of(control);
         return isRestored(control)
                 ? new StepResult(StepState.SUCCEEDED, state + ", as before step " + declared.id() + ".")
                 : new StepResult(

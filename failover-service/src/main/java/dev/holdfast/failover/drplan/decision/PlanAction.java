@@ -13,7 +13,7 @@ public sealed interface PlanAction extends StepAction {
     record Promote(ClusterId cluster, OperatorRequest request) implements PlanAction {}
 
     /** Sets a routing control, unless it has changed since {@code expected}. */
-    record SetControl(RoutingControlId control, ControlSetting setting, Revision expected) implements PlanAction {}
+    record SetControl(RoutingControlId control, RoutingControlState setting, Revision expected) implements PlanAction {}
 
     /** Starts an evacuation unless one is in progress in the region, and reports its progress. */
     record Evacuate(DrStep.Evacuation evacuation) implements PlanAction {}

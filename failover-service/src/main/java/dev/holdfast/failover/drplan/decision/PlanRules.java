@@ -42,14 +42,14 @@ public record PlanRules(RunSnapshot snapshot, Restores restores) implements Oper
         public Map<String, String> checkpoint() {
             return stored(RoutingStep.PREVIOUS_STATE).isPresent()
                     ? Map.of()
-                    : RoutingStep.checkpointOf(ControlSetting.read(
+                    : RoutingStep.checkpointOf(RoutingControlState.read(
                             snapshot.view(), declared.control().orElseThrow()));
         }
 
         @Override
         public Optional<StepResult> evaluate() {
-            ControlSetting previous = RoutingStep.previousSetting(step);
-            if (snapshot.run().drill().isPresent() && !previous.equals(ControlSetting.ON)) {
+            RoutingControlState previous = RoutingStep.previousSetting(step);
+            if (snapshot.run().drill().isPresent() && !previous.equals(RoutingControlState.ON)) {
                 return failed("A drill evacuates only a region that has all of its traffic, because a failback"
                         + " restores all of it (its routing control is " + previous + ").");
             }

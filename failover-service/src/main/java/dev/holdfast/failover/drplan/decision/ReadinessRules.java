@@ -140,7 +140,7 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
     public Optional<RoutingControlId> drainedControl() {
         return step.control()
                 .filter(_ -> step.routingControl()
-                        .filter(routing -> ControlSetting.of(routing).equals(ControlSetting.ON))
+                        .filter(routing -> RoutingControlState.of(routing).equals(RoutingControlState.ON))
                         .isEmpty());
     }
 

@@ -24,8 +24,8 @@ public final class RoutingStep extends DeclaredStep {
     }
 
     /** Returns the setting that a routing control or evacuation step found when it started. */
-    public static ControlSetting previousSetting(OperationStep step) {
-        return new ControlSetting(
+    public static RoutingControlState previousSetting(OperationStep step) {
+        return new RoutingControlState(
                 ControlState.valueOf(stored(step, PREVIOUS_STATE).orElseThrow()),
                 Integer.parseInt(stored(step, PREVIOUS_SHARE).orElseThrow()));
     }
@@ -43,11 +43,11 @@ public final class RoutingStep extends DeclaredStep {
     }
 
     private RoutingControlView current() {
-        return ControlSetting.read(snapshot.view(), routing.control());
+        return RoutingControlState.read(snapshot.view(), routing.control());
     }
 
     private boolean isApplied() {
-        return ControlSetting.of(current()).equals(ControlSetting.of(routing));
+        return RoutingControlState.of(current()).equals(RoutingControlState.of(routing));
     }
 
     /** Does not stop early, so that its request is not in flight when a drill restores the control. */
@@ -55,13 +55,13 @@ public final class RoutingStep extends DeclaredStep {
     public Optional<StepResult> evaluate() {
         return isApplied()
                 ? succeeded("Routing control %s is %s; it was %s."
-                        .formatted(routing.control(), ControlSetting.of(routing), previousSetting(step)))
+                        .formatted(routing.control(), RoutingControlState.of(routing), previousSetting(step)))
                 : result(PlanAction.SetControl.class).flatMap(CallResult::toStepResult);
     }
 
     @Override
     public Optional<PlanCall> action() {
         Revision expected = new Revision(Long.parseLong(stored(PREVIOUS_VERSION).orElseThrow()));
-        return call(new PlanAction.SetControl(routing.control(), ControlSetting.of(routing), expected));
+        return call(new PlanAction.SetControl(routing.control(), RoutingControlState.of(routing), expected));
     }
 }

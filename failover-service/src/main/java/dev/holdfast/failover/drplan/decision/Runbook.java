@@ -77,7 +77,7 @@ public final class Runbook {
                 "Evacuate region " + step.evacuation().orElseThrow().region() + ".";
             case ROUTING_CONTROL -> {
                 DrStep.Routing routing = step.routingControl().orElseThrow();
-                yield "Set routing control %s to %s.".formatted(routing.control(), ControlSetting.of(routing));
+                yield "Set routing control %s to %s.".formatted(routing.control(), RoutingControlState.of(routing));
             }
             case SCALE -> {
                 DrStep.Scale scale = step.scale().orElseThrow();

@@ -15,9 +15,9 @@ import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.HookPlanner;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.StorePlacement;
 import dev.holdfast.failover.webhook.SyntheticAgentReports;
@@ -169,7 +169,7 @@ public final class FailoverCommands {
     }
 
     /** The nodes of a webhook cluster cannot be queried, so their reports are derived from the store. */
-    private Map<NodeId, AgentReport> agentReports(ClusterSnapshot snapshot, StatusResponses responses) {
+    private Map<NodeId, NodeObservation> agentReports(ClusterSnapshot snapshot, StatusResponses responses) {
         if (snapshot.cluster().settings().webhook().isEmpty()) {
             return agents.toDecisionReports(responses);
         }

@@ -33,7 +33,7 @@ public record FailoverSnapshot(
         FailoverPolicy policy,
         PrimaryRecord record,
         List<Member> members,
-        Map<NodeId, AgentReport> reports,
+        Map<NodeId, NodeObservation> reports,
         HealthStatus verdict,
         boolean paused,
         Optional<WriteVerification> verification,
@@ -75,10 +75,10 @@ public record FailoverSnapshot(
 
     /** Returns the snapshot as it would be if the primary failed now. */
     public FailoverSnapshot withFailedPrimary() {
-        Map<NodeId, AgentReport> others = new HashMap<>(reports);
+        Map<NodeId, NodeObservation> others = new HashMap<>(reports);
         others.computeIfPresent(
                 record.primaryState().primary(),
-                (node, report) -> report.with(new AgentReport.Freshness(report.age(), true)));
+                (node, report) -> report.with(new NodeObservation.Freshness(report.age(), true)));
         return withReports(others).withVerdict(HealthStatus.UNHEALTHY);
     }
 

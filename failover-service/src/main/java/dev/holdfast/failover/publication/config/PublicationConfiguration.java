@@ -25,19 +25,19 @@ import org.springframework.context.annotation.Configuration;
 
 /** Configures the beans that publish endpoints. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({PublicationSettings.class, DnsSettings.class, KubernetesSettings.class})
+@EnableConfigurationProperties({PublicationSettings.class, DnsSettings.class, KubernetesPublicationSettings.class})
 class PublicationConfiguration {
 
     /** Does not connect until it is first used. */
     @Bean
-    LazyKubernetesClient kubernetesClient(KubernetesSettings kubernetesSettings) {
+    LazyKubernetesClient kubernetesClient(KubernetesPublicationSettings kubernetesSettings) {
         return new LazyKubernetesClient(kubernetesSettings::toClient);
     }
 
     @Bean
     EndpointProviders endpointProviders(
             DnsSettings dnsSettings,
-            KubernetesSettings kubernetesSettings,
+            KubernetesPublicationSettings kubernetesSettings,
             LazyKubernetesClient kubernetesClient,
             ClusterStateReplica replica) {
         Optional<DnsClient> dnsClient = dnsSettings.toServer();

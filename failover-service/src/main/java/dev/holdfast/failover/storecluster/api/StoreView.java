@@ -1,8 +1,8 @@
 package dev.holdfast.failover.storecluster.api;
 
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.storecluster.decision.StoreEvent;
 import dev.holdfast.failover.storecluster.decision.StoreObservation;
 import dev.holdfast.failover.storecluster.decision.StoreRecord;
@@ -63,7 +63,7 @@ public record StoreView(
             RegionId region,
             ZoneId zone,
             String state,
-            Optional<AgentReport.Role> role,
+            Optional<NodeObservation.Role> role,
             Optional<NodeId> upstream,
             Optional<WalPosition> position) {}
 
@@ -86,15 +86,16 @@ public record StoreView(
                 status.record().map(StoreRecord::events).orElse(List.of()));
     }
 
-    private static StoreNodeView toNodeView(Member member, Optional<AgentReport> report) {
-        Optional<AgentReport> running = report.filter(known -> known.postgres() == AgentReport.Postgres.RUNNING);
+    private static StoreNodeView toNodeView(Member member, Optional<NodeObservation> report) {
+        Optional<NodeObservation> running =
+                report.filter(known -> known.postgres() == NodeObservation.Postgres.RUNNING);
         return new StoreNodeView(
                 member.id(),
                 member.region(),
                 member.zone(),
                 report.map(known -> known.postgres().name()).orElse("UNREACHABLE"),
-                running.map(AgentReport::role),
-                running.flatMap(AgentReport::upstream),
-                running.map(AgentReport::position));
+                running.map(NodeObservation::role),
+                running.flatMap(NodeObservation::upstream),
+                running.map(NodeObservation::position));
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.storecluster.decision;
 
 import dev.holdfast.failover.promotion.BootstrapDecision;
-import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * @param reports the latest report of each agent that has responded recently
  * @param hung the nodes whose server has not responded to its own agent for several seconds
  */
-public record StoreObservation(Instant now, List<Member> members, Map<NodeId, AgentReport> reports, Set<NodeId> hung) {
+public record StoreObservation(
+        Instant now, List<Member> members, Map<NodeId, NodeObservation> reports, Set<NodeId> hung) {
 
     /** The flapping limit clears by itself, because no other cluster can fail over while the store waits. */
     public static final FailoverPolicy POLICY =
@@ -40,7 +41,7 @@ public record StoreObservation(Instant now, List<Member> members, Map<NodeId, Ag
     }
 
     /** Returns the node's report, unless its agent has stopped responding. */
-    public Optional<AgentReport> currentReport(NodeId node) {
+    public Optional<NodeObservation> currentReport(NodeId node) {
         return Optional.ofNullable(reports.get(node))
                 .filter(report -> !report.freshness().overdue());
     }
@@ -68,10 +69,10 @@ public record StoreObservation(Instant now, List<Member> members, Map<NodeId, Ag
         if (hung.contains(primary)) {
             return HealthStatus.UNHEALTHY;
         }
-        List<AgentReport> standbys = members.stream()
+        List<NodeObservation> standbys = members.stream()
                 .filter(member -> !member.id().equals(primary))
                 .flatMap(member -> currentReport(member.id()).stream())
-                .filter(AgentReport::isConsistentStandby)
+                .filter(NodeObservation::isConsistentStandby)
                 .toList();
         if (standbys.stream().anyMatch(standby -> standby.upstream().equals(Optional.of(primary)))) {
             return HealthStatus.HEALTHY;
@@ -112,7 +113,7 @@ public record StoreObservation(Instant now, List<Member> members, Map<NodeId, Ag
     }
 
     private boolean isRunningPrimary(NodeId node) {
-        return currentReport(node).filter(AgentReport::isPrimary).isPresent();
+        return currentReport(node).filter(NodeObservation::isPrimary).isPresent();
     }
 
     private boolean isMajority(long nodes) {

@@ -10,11 +10,11 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.failover.maintenance.SimulatedCluster;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;

@@ -37,8 +37,8 @@ class PublicationSettingsTest {
                         Optional.empty(),
                         Duration.ofSeconds(2)));
         assertThat(dns(Map.of()).toServer()).isEmpty();
-        assertThat(bind("holdfast.failover.kubernetes", KubernetesSettings.class, Map.of()))
-                .isEqualTo(new KubernetesSettings(false, Duration.ofSeconds(2)));
+        assertThat(bind("holdfast.failover.kubernetes", KubernetesPublicationSettings.class, Map.of()))
+                .isEqualTo(new KubernetesPublicationSettings(false, Duration.ofSeconds(2)));
     }
 
     @Test
@@ -54,11 +54,11 @@ class PublicationSettingsTest {
                         new PublicationSettings(Duration.ofMinutes(1), Duration.ofSeconds(1), Duration.ofSeconds(2)));
         assertThat(bind(
                         "holdfast.failover.kubernetes",
-                        KubernetesSettings.class,
+                        KubernetesPublicationSettings.class,
                         Map.of(
                                 "holdfast.failover.kubernetes.enabled", "true",
                                 "holdfast.failover.kubernetes.timeout", "4s")))
-                .isEqualTo(new KubernetesSettings(true, Duration.ofSeconds(4)));
+                .isEqualTo(new KubernetesPublicationSettings(true, Duration.ofSeconds(4)));
         assertThat(dns(Map.of(
                         DNS + ".server", "ns.example.org",
                         DNS + ".port", "5353",

@@ -2,13 +2,13 @@ package dev.holdfast.gateway.control.access;
 
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.authentication.OidcSettings;
-import dev.holdfast.authentication.TokenIntrospector;
-import dev.holdfast.gateway.control.problem.ProblemWriter;
-import dev.holdfast.tls.InternalTlsSettings;
+import dev.holdfast.gateway.control.problem.ReactiveProblemWriter;
+import dev.holdfast.platform.authentication.OidcSettings;
+import dev.holdfast.platform.authentication.TokenDirectory;
+import dev.holdfast.platform.authentication.TokenIntrospector;
+import dev.holdfast.platform.tls.InternalTlsSettings;
 import java.util.List;
 import java.util.Set;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -81,7 +81,7 @@ public class AccessConfiguration {
     }
 
     @Bean
-    SecurityWebFilterChain controlPort(ServerHttpSecurity http, ProblemWriter problems, OidcSettings oidc) {
+    SecurityWebFilterChain controlPort(ServerHttpSecurity http, ReactiveProblemWriter problems, OidcSettings oidc) {
         ServerAuthenticationEntryPoint unauthenticated = unauthenticatedEntryPoint(problems);
         ServerAccessDeniedHandler forbidden = accessDeniedHandler(problems);
         return http.authorizeExchange(exchanges -> exchanges
@@ -135,7 +135,7 @@ public class AccessConfiguration {
         return request.getPath().pathWithinApplication().value();
     }
 
-    private static ServerAuthenticationEntryPoint unauthenticatedEntryPoint(ProblemWriter problems) {
+    private static ServerAuthenticationEntryPoint unauthenticatedEntryPoint(ReactiveProblemWriter problems) {
         return (exchange, failure) -> {
             exchange.getResponse().getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
             ProblemException problem = TokenIntrospector.problemOf(failure);
@@ -143,7 +143,7 @@ public class AccessConfiguration {
         };
     }
 
-    private static ServerAccessDeniedHandler accessDeniedHandler(ProblemWriter problems) {
+    private static ServerAccessDeniedHandler accessDeniedHandler(ReactiveProblemWriter problems) {
         return (exchange, denied) -> {
             ServerHttpRequest request = exchange.getRequest();
             String scope = RequiredScope.of(request.getMethod().name(), path(request))

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.control.access;
 
-import dev.holdfast.authentication.OidcSettings;
+import dev.holdfast.platform.authentication.OidcSettings;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.holdfast.gateway.control.apiproxy;
 
-import dev.holdfast.client.Credentials;
-import dev.holdfast.client.ReplicaSelector;
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import dev.holdfast.gateway.tls.InternalClients;
+import dev.holdfast.platform.client.Credentials;
+import dev.holdfast.platform.client.ReplicaSelector;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceId;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.client.ReplicaSelector;
+import dev.holdfast.platform.client.ReplicaSelector;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.URI;

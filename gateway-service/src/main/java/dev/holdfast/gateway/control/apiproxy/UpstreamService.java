@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.control.apiproxy;
 
-import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.platform.discovery.ServiceId;
 import java.util.Optional;
 import java.util.Set;
 

@@ -9,12 +9,12 @@ import tools.jackson.databind.json.JsonMapper;
 public class ProblemConfiguration {
 
     @Bean
-    ProblemWriter problemWriter(JsonMapper mapper) {
-        return new ProblemWriter(mapper);
+    ReactiveProblemWriter problemWriter(JsonMapper mapper) {
+        return new ReactiveProblemWriter(mapper);
     }
 
     @Bean
-    ProblemErrorHandler problemErrorHandler(ProblemWriter problemWriter) {
+    ProblemErrorHandler problemErrorHandler(ReactiveProblemWriter problemWriter) {
         return new ProblemErrorHandler(problemWriter);
     }
 }

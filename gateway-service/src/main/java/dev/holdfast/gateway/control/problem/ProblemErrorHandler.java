@@ -21,9 +21,9 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
 
     private static final Logger log = LoggerFactory.getLogger(ProblemErrorHandler.class);
 
-    private final ProblemWriter problemWriter;
+    private final ReactiveProblemWriter problemWriter;
 
-    ProblemErrorHandler(ProblemWriter problemWriter) {
+    ProblemErrorHandler(ReactiveProblemWriter problemWriter) {
         this.problemWriter = problemWriter;
     }
 
@@ -51,8 +51,8 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
             ProblemCode code = codeOf(response.getStatusCode().value());
             return problemWriter.write(exchange, code, detail(code, response, exchange), List.of());
         }
-        try (MDCCloseable _ =
-                MDC.putCloseable("traceId", ProblemWriter.traceId(exchange).orElse(null))) {
+        try (MDCCloseable _ = MDC.putCloseable(
+                "traceId", ReactiveProblemWriter.traceId(exchange).orElse(null))) {
             ServerHttpRequest request = exchange.getRequest();
             log.error("{} {} failed", request.getMethod(), request.getPath().value(), failure);
         }

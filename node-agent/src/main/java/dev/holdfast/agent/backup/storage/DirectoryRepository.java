@@ -282,7 +282,7 @@ final class DirectoryRepository implements Repository {
     }
 
     @Override
-    public void backUp(BackupType type, Map<String, String> annotations, Progress progress)
+    public void backUp(BackupType type, Map<String, String> annotations, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         deleteIncomplete();
         if (local.dataDirectory().hasTablespaces()) {
@@ -374,7 +374,7 @@ final class DirectoryRepository implements Repository {
     }
 
     @Override
-    public void restore(Backup backup, Path target, Progress progress) throws IOException, PostgresException {
+    public void restore(Backup backup, Path target, ProgressListener progress) throws IOException, PostgresException {
         readFiles(backup, Optional.of(target), progress);
     }
 
@@ -384,7 +384,7 @@ final class DirectoryRepository implements Repository {
     }
 
     /** Compares each file with the manifest, and copies it to the target if there is one. */
-    private void readFiles(Backup backup, Optional<Path> target, Progress progress)
+    private void readFiles(Backup backup, Optional<Path> target, ProgressListener progress)
             throws IOException, PostgresException {
         Path source = directoryOf(backup.label()).resolve("data").normalize();
         long read = 0;

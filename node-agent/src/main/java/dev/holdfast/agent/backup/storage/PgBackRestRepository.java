@@ -405,7 +405,7 @@ final class PgBackRestRepository implements Repository {
     }
 
     @Override
-    public void backUp(BackupType type, Map<String, String> annotations, Progress progress)
+    public void backUp(BackupType type, Map<String, String> annotations, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
                 "backup",
@@ -457,7 +457,7 @@ final class PgBackRestRepository implements Repository {
     }
 
     @Override
-    public void restore(Backup backup, Path target, Progress progress)
+    public void restore(Backup backup, Path target, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         List<String> arguments = List.of(
                 "restore",
@@ -622,7 +622,7 @@ final class PgBackRestRepository implements Repository {
         }
     }
 
-    private void transfer(List<String> prefix, List<String> arguments, String phase, Progress progress)
+    private void transfer(List<String> prefix, List<String> arguments, String phase, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException {
         List<String> all = new ArrayList<>(arguments);
         all.addAll(List.of("--process-max=" + processes(), "--log-level-console=detail"));

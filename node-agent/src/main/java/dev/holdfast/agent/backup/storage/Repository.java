@@ -79,7 +79,7 @@ public interface Repository {
     String restoreScript(Path data) throws IOException, PostgresException;
 
     /** Backs up the local primary. The backup is listed only when its WAL is archived, even if it is corrupt. */
-    void backUp(BackupType type, Map<String, String> annotations, Progress progress)
+    void backUp(BackupType type, Map<String, String> annotations, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException;
 
     /**
@@ -87,7 +87,7 @@ public interface Repository {
      *
      * @throws DamagedBackupException if a file is missing or its checksum is wrong
      */
-    void restore(Backup backup, Path target, Progress progress)
+    void restore(Backup backup, Path target, ProgressListener progress)
             throws IOException, PostgresException, InterruptedException;
 
     /**

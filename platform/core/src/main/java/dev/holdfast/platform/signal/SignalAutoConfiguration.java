@@ -1,14 +1,14 @@
 package dev.holdfast.platform.signal;
 
-import dev.holdfast.client.Credentials;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
+import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.postgres.PostgresStoreAutoConfiguration;
-import dev.holdfast.tls.InternalTls;
+import dev.holdfast.platform.tls.InternalTls;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

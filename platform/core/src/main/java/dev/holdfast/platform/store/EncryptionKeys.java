@@ -2,7 +2,7 @@ package dev.holdfast.platform.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;

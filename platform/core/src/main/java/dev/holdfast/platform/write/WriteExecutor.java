@@ -1,8 +1,8 @@
 package dev.holdfast.platform.write;
 
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.StateChange;

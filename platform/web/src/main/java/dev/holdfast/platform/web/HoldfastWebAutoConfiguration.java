@@ -1,8 +1,8 @@
 package dev.holdfast.platform.web;
 
-import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.api.openapi.OpenApiConfiguration;
+import dev.holdfast.platform.client.ServiceAddresses;
+import dev.holdfast.platform.openapi.OpenApiConfiguration;
 import io.micrometer.tracing.Tracer;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;

@@ -2,13 +2,13 @@ package dev.holdfast.platform.web;
 
 import dev.holdfast.api.access.RequiredScope;
 import dev.holdfast.api.access.Scope;
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.authentication.OidcSettings;
-import dev.holdfast.authentication.TokenIntrospector;
-import dev.holdfast.client.CredentialsConfiguration;
-import dev.holdfast.tls.InternalTlsSettings;
+import dev.holdfast.platform.authentication.OidcSettings;
+import dev.holdfast.platform.authentication.TokenDirectory;
+import dev.holdfast.platform.authentication.TokenIntrospector;
+import dev.holdfast.platform.client.CredentialsConfiguration;
+import dev.holdfast.platform.tls.InternalTlsSettings;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.server.ConfigurableWebServerFactory;
 import org.springframework.boot.web.server.Ssl;

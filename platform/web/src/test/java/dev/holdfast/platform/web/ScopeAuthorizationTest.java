@@ -5,8 +5,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import dev.holdfast.api.access.OnBehalfOf;
 import dev.holdfast.api.access.Scope;
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

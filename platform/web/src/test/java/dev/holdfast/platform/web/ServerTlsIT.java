@@ -3,7 +3,7 @@ package dev.holdfast.platform.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.testing.TestCertificate;
 import java.io.IOException;
 import java.net.URI;

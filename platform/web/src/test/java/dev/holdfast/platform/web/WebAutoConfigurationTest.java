@@ -10,9 +10,9 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.api.RegionDeclaration;
-import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.platform.authentication.TokenDirectory;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.holdfast.region.deployment.host;
 
 import dev.holdfast.api.host.HostApi;
-import dev.holdfast.client.HttpClients;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.HttpClients;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

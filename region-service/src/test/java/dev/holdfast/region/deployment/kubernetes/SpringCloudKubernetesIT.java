@@ -3,9 +3,9 @@ package dev.holdfast.region.deployment.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
-import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.platform.discovery.ServiceDirectory;
+import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.platform.discovery.ServiceId;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.holdfast.endtoend.site;
 
 import dev.holdfast.endtoend.Http;
 import dev.holdfast.endtoend.RunningQuickstart;
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.node.SampleNodes;
-import dev.holdfast.quickstart.postgres.PostgresBinaries;
+import dev.holdfast.quickstart.postgres.BundledPostgres;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.service.CompactRuntime;
@@ -40,17 +40,17 @@ final class SiteConfiguration {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final List<Site> sites;
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Secrets secrets;
     private final CompactRuntime runtime;
     private final Path binDir;
 
-    SiteConfiguration(List<Site> sites, DataDirectory data, Secrets secrets) throws IOException {
+    SiteConfiguration(List<Site> sites, QuickstartDirectory data, Secrets secrets) throws IOException {
         this.sites = List.copyOf(sites);
         this.data = data;
         this.secrets = secrets;
         this.runtime = CompactRuntime.prepare(RunningQuickstart.home(), data, false);
-        this.binDir = PostgresBinaries.unpack(data.file("postgres-programs")).binDir();
+        this.binDir = BundledPostgres.unpack(data.file("postgres-programs")).binDir();
     }
 
     /** A command, its environment, and the URLs that return 200 once it is ready. */

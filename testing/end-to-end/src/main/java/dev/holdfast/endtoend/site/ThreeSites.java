@@ -7,7 +7,7 @@ import dev.holdfast.endtoend.DatabaseNode;
 import dev.holdfast.endtoend.NetworkNamespace;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.endtoend.SystemCommand;
-import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
@@ -57,7 +57,7 @@ public final class ThreeSites implements AutoCloseable {
     private final List<Site> sites = new ArrayList<>();
     private final Map<String, SmallDisk> disks = new HashMap<>();
     private final List<DatabaseNode> paused = new ArrayList<>();
-    private final DataDirectory data;
+    private final QuickstartDirectory data;
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
     private final String password;
@@ -70,7 +70,7 @@ public final class ThreeSites implements AutoCloseable {
     }
 
     private ThreeSites(Path directory) throws IOException {
-        data = DataDirectory.open(directory);
+        data = QuickstartDirectory.open(directory);
         secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         password = secrets.get(Secrets.DATABASE);

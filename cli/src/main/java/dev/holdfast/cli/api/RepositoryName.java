@@ -1,7 +1,0 @@
-package dev.holdfast.cli.api;
-
-/** One of the backup repositories of a cluster, as the API names it. */
-public enum RepositoryName {
-    FIRST,
-    SECOND
-}

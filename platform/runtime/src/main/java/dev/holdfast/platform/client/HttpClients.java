@@ -1,0 +1,104 @@
+package dev.holdfast.platform.client;
+
+import dev.holdfast.api.access.Scope;
+import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentStreamApi;
+import dev.holdfast.api.backup.BackupAgentApi;
+import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.api.host.HostApi;
+import dev.holdfast.model.network.Endpoint;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.support.RestClientAdapter;
+import org.springframework.web.service.invoker.HttpServiceProxyFactory;
+
+/** Creates HTTP clients that always have a connect timeout and a response timeout. */
+public final class HttpClients {
+
+    /** The interfaces that gateways and agents serve. */
+    private static final Map<Class<?>, Scope> AUDIENCES = Map.of(
+            GatewayNodesApi.class, Scope.GATEWAY_STATS,
+            GatewayTrafficApi.class, Scope.GATEWAY_STATS,
+            RegionTrafficApi.class, Scope.GATEWAY_STATS,
+            AgentApi.class, Scope.NODE_CONTROL,
+            AgentStreamApi.class, Scope.NODE_CONTROL,
+            BackupAgentApi.class, Scope.NODE_CONTROL,
+            HostApi.class, Scope.HOST_CONTROL);
+
+    private final RestClient.Builder builder;
+    private final HttpClient http;
+    private final Credentials credentials;
+
+    /**
+     * Creates the factory.
+     *
+     * @param builder is copied for each client
+     * @param credentials its token is sent only to control services; gateways and agents receive a token that is derived from it
+     */
+    public HttpClients(RestClient.Builder builder, Duration connectTimeout, Credentials credentials) {
+        this.builder = builder;
+        // Do not attempt an HTTP/2 upgrade, which some servers handle incorrectly.
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
+        // The JDK's connect timeout includes the handshake, which takes another round trip.
+        credentials
+                .tls()
+                .ifPresent(tls -> client.sslContext(tls.context()).connectTimeout(connectTimeout.multipliedBy(2)));
+        this.http = client.build();
+        this.credentials = credentials;
+    }
+
+    /** Returns a client that sends no token. For a server outside Holdfast, use {@link Credentials#NONE}. */
+    public RestClient unauthenticatedClient(Duration timeout) {
+        return withTimeout(timeout).build();
+    }
+
+    /** Returns a client for the HTTP interface of the service at {@code address}. */
+    public <T> T newClient(Class<T> api, URI address, Duration timeout) {
+        RestClient.Builder service =
+                withTimeout(timeout).baseUrl(address.toString()).requestInterceptor(CallHeaders.interceptor());
+        service.requestInitializer(request -> credentials
+                .token()
+                .get()
+                .ifPresent(token -> request.getHeaders().setBearerAuth(tokenFor(api, token))));
+        return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(service.build()))
+                .build()
+                .createClient(api);
+    }
+
+    /** Returns a client for the HTTP interface of the agent at {@code agent}. */
+    public <T> T agentClient(Class<T> api, Endpoint agent, Duration timeout) {
+        return newClient(api, credentials.urlOf(agent), timeout);
+    }
+
+    /** Returns a client for all replicas of one service. */
+    public <T> ServiceReplicas<T> replicatedClient(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+        return new ServiceReplicas<>(clientsByAddress(api, addresses, timeout));
+    }
+
+    /** Returns a thread-safe supplier of immutable snapshots: one client per current address, keyed by base URL. */
+    public <T> Supplier<Map<String, T>> clientsByAddress(
+            Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+        return new ClientCache<>(addresses, address -> newClient(api, address, timeout));
+    }
+
+    /** A gateway or agent could replay the token that it receives, so that token is valid only for its own API. */
+    static String tokenFor(Class<?> api, String serviceToken) {
+        Scope audience = AUDIENCES.get(api);
+        return audience == null ? serviceToken : audience.deriveToken(serviceToken);
+    }
+
+    private RestClient.Builder withTimeout(Duration timeout) {
+        JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(http);
+        requests.setReadTimeout(timeout);
+        return builder.clone().requestFactory(requests);
+    }
+}

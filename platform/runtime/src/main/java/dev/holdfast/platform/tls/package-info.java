@@ -1,0 +1,5 @@
+/** TLS between Holdfast's own processes. */
+@NullMarked
+package dev.holdfast.platform.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Authenticates bearer tokens for Spring Security: static tokens, and access tokens of an OpenID Connect provider. */
-@NullMarked
-package dev.holdfast.authentication;
-
-import org.jspecify.annotations.NullMarked;
