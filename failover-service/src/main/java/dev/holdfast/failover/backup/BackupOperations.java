@@ -72,7 +72,7 @@ public final class BackupOperations {
 
     private static final String STANZA = "stanza";
 
-    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+    private static final JsonMapper MAPPER = HoldfastJson.tolerantMapper();
 
     private BackupOperations() {}
 

@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The state of the nodes and the results of the declared consistency checks after a failover. */
 public record ConsistencyFindings(List<MemberState> members, List<ConsistencyCheckResult> checks) {
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     private static final TypeReference<List<Map<String, Object>>> MAP_LIST_TYPE = new TypeReference<>() {};
 

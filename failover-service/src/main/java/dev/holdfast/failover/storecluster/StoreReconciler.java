@@ -34,7 +34,6 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -60,10 +59,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
             StoreObservation.POLICY.timing().freshness();
 
     /** During an upgrade, an older replica must read what a newer one writes. */
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper()
-            .rebuild()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     private final ConsensusRegister register;
     private final StoreAgents agents;

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Stores the agent record in a JSON file. */
 public final class AgentRecordFile implements AgentRecordStore {
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     private final Path file;
     private final AgentRecord empty;

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class InstanceDirectory {
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     private final Path directory;
 

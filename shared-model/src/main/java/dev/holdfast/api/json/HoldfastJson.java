@@ -24,8 +24,9 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * The shared JSON and YAML configuration. Parsing is strict: unknown fields, duplicate keys, wrong types and trailing
- * text are errors. Durations use a short form ({@code 500ms}, {@code 2s}); ISO-8601 is also accepted. Only documents in
- * the store may contain unknown fields. An absent or null {@code Optional} field is read as empty.
+ * text are errors. Durations use a short form ({@code 500ms}, {@code 2s}); ISO-8601 is also accepted. An absent or
+ * null {@code Optional} field is read as empty. What another Holdfast process wrote is read with
+ * {@link #tolerantMapper()} instead.
  */
 public final class HoldfastJson {
 
@@ -33,6 +34,18 @@ public final class HoldfastJson {
 
     public static JsonMapper jsonMapper() {
         return configure(JsonMapper.builder()).build();
+    }
+
+    /**
+     * Returns a mapper for reports, responses and stored documents, which a later version may have written. It ignores
+     * unknown fields. An unknown enum constant is read as the constant annotated with {@code @JsonEnumDefaultValue}, and
+     * is an error if there is none. Never use it for user input or commands.
+     */
+    public static JsonMapper tolerantMapper() {
+        return configure(JsonMapper.builder())
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
+                .build();
     }
 
     public static YAMLMapper yamlMapper() {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -39,10 +38,7 @@ public record PlanRun(
     /** Held by the one live drill that may run. */
     public static final String LIVE_DRILL_LOCK = "live-drill";
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper()
-            .rebuild()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     public static PlanRun of(DrPlan plan, Optional<DrillMode> drill, Optional<String> reason) {
         return new PlanRun(plan.id(), plan.version(), plan.declaration().withMaskedSecrets(), drill, reason);

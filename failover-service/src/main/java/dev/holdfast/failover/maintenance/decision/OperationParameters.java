@@ -32,7 +32,7 @@ public record OperationParameters(
         Optional<Duration> healthyTimeout,
         Optional<PrimaryRestart> primary) {
 
-    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+    private static final JsonMapper MAPPER = HoldfastJson.tolerantMapper();
 
     public OperationParameters {
         // Fields absent from stored JSON are passed as null.

@@ -71,7 +71,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class DirectoryRepository implements Repository {
 
-    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+    private static final JsonMapper MAPPER = HoldfastJson.tolerantMapper();
     private static final DateTimeFormatter LABEL =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS'F'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern COMPLETE = Pattern.compile("\\d{8}-\\d{6}-\\d{3}F");

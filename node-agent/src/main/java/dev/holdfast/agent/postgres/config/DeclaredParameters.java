@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class DeclaredParameters {
 
-    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+    private static final JsonMapper MAPPER = HoldfastJson.tolerantMapper();
 
     private final Path file;
     private final Map<String, String> agentParameters;

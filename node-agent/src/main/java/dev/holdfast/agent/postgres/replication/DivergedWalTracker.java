@@ -27,7 +27,7 @@ public final class DivergedWalTracker {
 
     private static final Logger log = LoggerFactory.getLogger(DivergedWalTracker.class);
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     /**
      * After an outage, the controller looks for the entry of its epoch. More replacements than this are unlikely before

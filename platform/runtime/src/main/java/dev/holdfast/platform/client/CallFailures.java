@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Formats failed HTTP calls as human-readable messages. */
 public final class CallFailures {
 
-    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+    private static final JsonMapper MAPPER = HoldfastJson.tolerantMapper();
 
     /** Long enough for a sentence. A stack trace or an HTML page does not belong in the status of an operation. */
     private static final int MAX_LENGTH = 300;

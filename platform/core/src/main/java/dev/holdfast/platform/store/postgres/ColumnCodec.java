@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -14,10 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ColumnCodec {
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper()
-            .rebuild()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     private static final TypeReference<Map<String, String>> LABELS = new TypeReference<>() {};
 
