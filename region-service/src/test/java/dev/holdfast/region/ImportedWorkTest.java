@@ -11,7 +11,7 @@ import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StoredResource;
 import dev.holdfast.region.deployment.decision.DeploymentAction;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Release;
@@ -40,7 +40,7 @@ class ImportedWorkTest {
     void pausesEveryApplication() {
         Application application = new Application(
                 new ClusterId("shop"),
-                new ApplicationSettings(Map.of(), RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
+                new ApplicationSpec(Map.of(), RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
                 new Revision(3));
 
         assertThat(pause(RegionResources.APPLICATION, application))

@@ -72,7 +72,7 @@ public record ClusterDeclaration(
         Optional<@Valid CacheSettings> cache,
         Optional<@Valid MirrorSettings> mirror,
         Optional<@Valid NodeTls> tls,
-        @Size(max = 5000) List<@NotNull @Valid NodeDeclaration> nodes)
+        @Size(max = 5000) List<@NotNull @Valid NodeSpec> nodes)
         implements ClusterDeclarationBuilder.With {
 
     public ClusterDeclaration {
@@ -136,7 +136,7 @@ public record ClusterDeclaration(
     }
 
     /** Returns the declaration that corresponds to these settings and nodes, with secrets masked. */
-    public static ClusterDeclaration of(ClusterId id, ClusterSettings settings, List<NodeDeclaration> nodes) {
+    public static ClusterDeclaration of(ClusterId id, ClusterSettings settings, List<NodeSpec> nodes) {
         ClusterSettings masked = settings.withMaskedSecrets();
         return new ClusterDeclaration(
                 Optional.of(id),

@@ -6,9 +6,9 @@ import dev.holdfast.failover.drill.decision.DrillPlanner;
 import dev.holdfast.failover.drplan.PlanActions;
 import dev.holdfast.failover.drplan.ReadinessAssessor;
 import dev.holdfast.failover.drplan.decision.CallResult;
-import dev.holdfast.failover.drplan.decision.RegionStatus;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
+import dev.holdfast.failover.drplan.decision.RegionReport;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.client.CallFailures;
@@ -33,7 +33,7 @@ public record DrillActions(
         List<String> incidents = new ArrayList<>();
         try {
             for (Region region : plans.store().read(StateView::regions)) {
-                RegionStatus status = plans.regionService().call(api -> api.regionStatus(region.id()));
+                RegionReport status = plans.regionService().call(api -> api.regionStatus(region.id()));
                 status.failure().ifPresent(reason -> incidents.add("region " + region.id() + " has failed: " + reason));
                 status.evacuation().ifPresent(id -> incidents.add("evacuation " + id + " is in progress"));
             }
@@ -43,7 +43,7 @@ public record DrillActions(
         return incidents;
     }
 
-    CallResult check(DrPlanDeclaration plan, DrStep step) {
+    CallResult check(DrPlanSpec plan, DrStep step) {
         DrPlanReadiness readiness = assessor.assess(plan, List.of(step));
         String findings = readiness.checks().stream()
                 .map(check -> " " + check.type() + " is " + check.status() + ": " + check.detail())
@@ -57,7 +57,7 @@ public record DrillActions(
      *
      * @throws ProblemException during an incident
      */
-    CallResult preflight(DrPlanDeclaration plan, Supplier<Sample> baseline) {
+    CallResult preflight(DrPlanSpec plan, Supplier<Sample> baseline) {
         DrillPlanner.requireNoIncident(regionIncidents());
         DrPlanReadiness readiness = assessor.assess(plan);
         if (!isUsable(readiness)) {

@@ -3,11 +3,11 @@ package dev.holdfast.failover.drplan;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.backup.BackupStatus;
 import dev.holdfast.failover.drplan.decision.ReadinessRules;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness.Check;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness.CheckType;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness.Status;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.id.ClusterId;
@@ -32,12 +32,12 @@ public record ReadinessAssessor(
         Function<ClusterId, BackupStatus> backups,
         ServiceReplicas<RegionServiceApi> regionService) {
 
-    public DrPlanReadiness assess(DrPlanDeclaration plan) {
+    public DrPlanReadiness assess(DrPlanSpec plan) {
         return assess(plan, plan.steps());
     }
 
     /** Assesses some of the plan's steps. */
-    public DrPlanReadiness assess(DrPlanDeclaration plan, List<DrStep> steps) {
+    public DrPlanReadiness assess(DrPlanSpec plan, List<DrStep> steps) {
         List<Check> checks = steps.stream()
                 .flatMap(step -> check(new ReadinessRules(plan, step)).stream())
                 .toList();

@@ -7,7 +7,7 @@ import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.access.OnBehalfOf;
 import dev.holdfast.failover.drplan.RegionServiceApi.EvacuationStatus;
 import dev.holdfast.failover.drplan.decision.CallResult;
-import dev.holdfast.failover.drplan.decision.RegionStatus;
+import dev.holdfast.failover.drplan.decision.RegionReport;
 import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.decision.Runbook;
 import dev.holdfast.failover.drplan.model.DrStep;
@@ -49,7 +49,7 @@ public record RegionCommands(ServiceReplicas<RegionServiceApi> service, String k
     /** Waits for an evacuation that is already in progress, such as the automatic one of a failed region. */
     CallResult evacuate(DrStep.Evacuation declared) {
         Map<String, Object> request = Map.of("plan", Runbook.evacuationPlan(declared), "reason", reason);
-        RegionStatus region = service.call(api -> api.regionStatus(declared.region()));
+        RegionReport region = service.call(api -> api.regionStatus(declared.region()));
         String id = region.evacuation()
                 .orElseGet(() -> write("evacuate", Optional.empty(), api -> api.evacuate(declared.region(), request))
                         .id());
@@ -73,7 +73,7 @@ public record RegionCommands(ServiceReplicas<RegionServiceApi> service, String k
      * @param immediately whether to skip the stages of a failback
      */
     public CallResult endEvacuation(RoutingControlView control, boolean immediately) {
-        RegionStatus region = service.call(api -> api.regionStatus(control.region()));
+        RegionReport region = service.call(api -> api.regionStatus(control.region()));
         EvacuationStatus evacuation = region.evacuation()
                 .map(id -> service.call(api -> api.evacuation(id)))
                 .filter(found -> found.reason().equals(Optional.of(reason)))

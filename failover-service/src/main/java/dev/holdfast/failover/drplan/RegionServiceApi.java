@@ -3,7 +3,7 @@ package dev.holdfast.failover.drplan;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.holdfast.api.ApplicationScale;
 import dev.holdfast.api.RoutingControlRequest;
-import dev.holdfast.failover.drplan.decision.RegionStatus;
+import dev.holdfast.failover.drplan.decision.RegionReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import java.util.List;
@@ -43,7 +43,7 @@ public interface RegionServiceApi {
     }
 
     @GetExchange("/regions/{region}/health")
-    RegionStatus regionStatus(@PathVariable RegionId region);
+    RegionReport regionStatus(@PathVariable RegionId region);
 
     @PutExchange("/routing-controls/{region}")
     void setControl(@PathVariable RegionId region, @RequestBody RoutingControlRequest request);

@@ -12,8 +12,8 @@ import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.StoreFixtures;
@@ -225,7 +225,7 @@ class DrPlanExecutionTest extends DrPlanTestBase {
     @Test
     void rejectsRestoreInPlaceWithoutConfirmation() {
         declareBackups();
-        DrPlanDeclaration plan =
+        DrPlanSpec plan =
                 declareSteps("- {id: restore, restore: {cluster: db}}").declaration();
 
         assertThatThrownBy(() -> store.read(view -> DrPlanValidator.validate(view, plan, Optional.empty())))

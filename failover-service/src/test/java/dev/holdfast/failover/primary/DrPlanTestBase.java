@@ -19,8 +19,8 @@ import dev.holdfast.failover.drplan.decision.Restores;
 import dev.holdfast.failover.drplan.decision.RoutingControlState;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanId;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.failover.maintenance.api.OperationCommands;
@@ -220,8 +220,8 @@ abstract class DrPlanTestBase {
 
     /** Stores a plan without validation. {@code HOOK} stands for the URL of the fake hook. */
     DrPlan declare(String yaml) {
-        DrPlanDeclaration declaration = HoldfastJson.yamlMapper()
-                .readValue(yaml.replace("HOOK", region.address() + "/hook"), DrPlanDeclaration.class);
+        DrPlanSpec declaration =
+                HoldfastJson.yamlMapper().readValue(yaml.replace("HOOK", region.address() + "/hook"), DrPlanSpec.class);
         return store.change(change -> {
             change.record(JournalEntry.of(DrEvent.DR_PLAN_DECLARED, "alice", "declared"));
             return change.put(DrPlan.TYPE, new DrPlan(PLAN, declaration, Revision.NONE));

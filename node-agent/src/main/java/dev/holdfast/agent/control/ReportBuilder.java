@@ -10,9 +10,9 @@ import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.postgres.process.ServerObservation;
-import dev.holdfast.agent.supervision.NodeStatus;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
+import dev.holdfast.agent.supervision.ServerStatus;
 import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.PostgresRole;
@@ -108,7 +108,7 @@ final class ReportBuilder {
      * Confirms the previous report if the supervisor's check finds the node as that report describes it, and otherwise
      * builds a new one. A new report never uses the supervisor's observation, which may predate the last command.
      */
-    ReportUpdate update(AgentReport previous, NodeStatus status) {
+    ReportUpdate update(AgentReport previous, ServerStatus status) {
         // Taken first, so that the report of a command that the record below does not show yet has a higher number.
         long number = sequence.incrementAndGet();
         Duration checkedAt = lease.uptime().minusNanos(nanoClock.getAsLong() - status.startedAt());
@@ -148,7 +148,7 @@ final class ReportBuilder {
         Duration uptime = lease.uptime();
         // Read before the server is queried, so that a command accepted in between is not reported as done.
         AgentRecord record = executor.record();
-        NodeStatus status = supervisor.status();
+        ServerStatus status = supervisor.status();
         // Read before the end of WAL, so that a server reported as fenced had already stopped when its WAL was read.
         PostgresState state = postgresState(record, status);
         Optional<ServerObservation> observed = observer.get();
@@ -190,7 +190,7 @@ final class ReportBuilder {
     /** Returns a report without a sequence number. */
     private AgentReport assemble(
             Duration uptime,
-            NodeStatus status,
+            ServerStatus status,
             PostgresState state,
             Optional<ServerObservation> observed,
             WalStatus walStatus,
@@ -275,7 +275,7 @@ final class ReportBuilder {
     }
 
     /** Reports a fenced server without waiting for the supervisor's next check, because a switchover waits for it. */
-    private PostgresState postgresState(AgentRecord record, NodeStatus status) {
+    private PostgresState postgresState(AgentRecord record, ServerStatus status) {
         return record.fenced().isPresent() && engine.hasStopped() ? PostgresState.FENCED : status.state();
     }
 

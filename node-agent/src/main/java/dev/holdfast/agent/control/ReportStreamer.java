@@ -1,7 +1,7 @@
 package dev.holdfast.agent.control;
 
-import dev.holdfast.agent.supervision.NodeStatus;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
+import dev.holdfast.agent.supervision.ServerStatus;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.ReportUpdate;
@@ -63,12 +63,12 @@ final class ReportStreamer implements ApplicationListener<ContextClosedEvent> {
     private void writeUpdates(Duration interval, OutputStream output) throws IOException, InterruptedException {
         long tolerance = interval.toNanos() / TOLERANCE_DIVISOR;
         long end = nanoClock.getAsLong() + AgentStreamApi.MAX_DURATION.toNanos();
-        NodeStatus seen = supervisor.status();
+        ServerStatus seen = supervisor.status();
         AgentReport report = reports.build();
         write(ReportUpdate.of(report), output);
         long due = nanoClock.getAsLong() + interval.toNanos();
         while (!shuttingDown && nanoClock.getAsLong() - end < 0 && !supervisor.needsControlPlaneContact()) {
-            NodeStatus before = seen;
+            ServerStatus before = seen;
             seen = supervisor.awaitStatus(
                     next -> next.observedAt() != before.observedAt(),
                     Duration.ofNanos(due + tolerance - nanoClock.getAsLong()));

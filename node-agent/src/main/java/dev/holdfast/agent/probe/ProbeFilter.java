@@ -6,9 +6,9 @@ import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.probe.RoleProbe.NodeFacts;
-import dev.holdfast.agent.supervision.NodeStatus;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
+import dev.holdfast.agent.supervision.ServerStatus;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -151,7 +151,7 @@ final class ProbeFilter implements Filter {
 
     private ResponseEntity<ProbeBody> evaluate(RoleProbe probe, Optional<Long> maximumLag) {
         boolean roleUnverified = pauseDetector.isRoleUnverified(); // Checked before any state that may predate a pause.
-        NodeStatus status = supervisor.status();
+        ServerStatus status = supervisor.status();
         AgentRecord record = executor.record();
         NodeFacts facts = collectFacts(status, record, roleUnverified || (record.needsLease() && !lease.isValid()));
         Optional<Boolean> synchronous = probe.needsSyncState() ? syncStateCache.get() : Optional.empty();
@@ -167,7 +167,7 @@ final class ProbeFilter implements Filter {
                         facts.lagBytes()));
     }
 
-    private NodeFacts collectFacts(NodeStatus status, AgentRecord record, boolean roleUnverified) {
+    private NodeFacts collectFacts(ServerStatus status, AgentRecord record, boolean roleUnverified) {
         boolean alive = nanoClock.getAsLong() - status.observedAt() < MAX_STATUS_AGE.toNanos();
         Optional<ServerObservation> observed = status.observation();
         boolean fenced = supervisor.isFenced(record);

@@ -51,7 +51,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     private final DataPresence dataPresence;
     private final Lock statusLock = new ReentrantLock();
     private final Condition statusChange = statusLock.newCondition();
-    private volatile NodeStatus status;
+    private volatile ServerStatus status;
     private volatile Optional<Lsn> lastKnownLsn = Optional.empty();
     private volatile OptionalLong positionUnknownSince = OptionalLong.empty();
     private OptionalLong lastAttempt = OptionalLong.empty();
@@ -72,13 +72,13 @@ public final class PostgresSupervisor implements AutoCloseable {
         this.nanoClock = nanoClock;
         this.monitor = engine.newMonitor();
         this.dataPresence = new DataPresence(engine);
-        this.status = NodeStatus.unknown(nanoClock.getAsLong());
+        this.status = ServerStatus.unknown(nanoClock.getAsLong());
     }
 
     /** A WAL marker that was written to see which standbys receive it, and the pause that it verifies. */
     private record RoleMarker(OptionalLong unverifiedSince, Lsn end) {}
 
-    public NodeStatus status() {
+    public ServerStatus status() {
         return status;
     }
 
@@ -93,7 +93,7 @@ public final class PostgresSupervisor implements AutoCloseable {
     }
 
     /** Waits until the status meets the condition or the timeout expires, and returns the status at that time. */
-    public NodeStatus awaitStatus(Predicate<NodeStatus> condition, Duration timeout) throws InterruptedException {
+    public ServerStatus awaitStatus(Predicate<ServerStatus> condition, Duration timeout) throws InterruptedException {
         statusLock.lock();
         try {
             long remaining = timeout.toNanos();
@@ -185,7 +185,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         }
     }
 
-    private void publish(NodeStatus next) {
+    private void publish(ServerStatus next) {
         statusLock.lock();
         try {
             status = next;
@@ -195,7 +195,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         }
     }
 
-    private NodeStatus status(
+    private ServerStatus status(
             long startedAt,
             AgentRecord record,
             boolean idle,
@@ -226,7 +226,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         if (state != status.state()) {
             log.info("PostgreSQL state changed to {} from {}", state, status.state());
         }
-        return new NodeStatus(startedAt, nanoClock.getAsLong(), state, detail, observed, replies);
+        return new ServerStatus(startedAt, nanoClock.getAsLong(), state, detail, observed, replies);
     }
 
     private void repair(AgentRecord record, boolean idle, boolean running, Optional<ServerObservation> observed)

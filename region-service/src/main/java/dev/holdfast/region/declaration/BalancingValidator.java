@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.Balancing;
@@ -29,9 +29,9 @@ public final class BalancingValidator {
         balancing.regions().ifPresent(regions -> checkRegions(regions, existing, violations));
         boolean hasPrimary = declared.failoverPolicy().isPresent();
         checkRoutes(declared.routes(), hasPrimary, violations);
-        List<NodeDeclaration> nodes = declared.nodes();
+        List<NodeSpec> nodes = declared.nodes();
         for (int i = 0; i < nodes.size(); i++) {
-            NodeDeclaration node = nodes.get(i);
+            NodeSpec node = nodes.get(i);
             if (node != null) {
                 checkTier("nodes[" + i + "].", node, hasPrimary, violations);
             }
@@ -39,7 +39,7 @@ public final class BalancingValidator {
     }
 
     /** Validates a standalone node declaration against the settings of its cluster. */
-    public static void check(NodeDeclaration node, ClusterSettings cluster, Violations violations) {
+    public static void check(NodeSpec node, ClusterSettings cluster, Violations violations) {
         checkTier("", node, cluster.failoverPolicy().isPresent(), violations);
     }
 
@@ -110,7 +110,7 @@ public final class BalancingValidator {
         }
     }
 
-    private static void checkTier(String prefix, NodeDeclaration node, boolean hasPrimary, Violations violations) {
+    private static void checkTier(String prefix, NodeSpec node, boolean hasPrimary, Violations violations) {
         if (node.tier() != 0 && hasPrimary) {
             violations.add(
                     prefix + "tier",

@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -73,7 +73,7 @@ public record ClusterChangePlan(
                 assumedSynchronized.add(applyNewHook.apply(node));
             }
         }
-        for (NodeDeclaration declaration : declared.nodes()) {
+        for (NodeSpec declaration : declared.nodes()) {
             NodeId node = declaration.id().orElseThrow();
             Optional<Node> before = Optional.ofNullable(unmatched.remove(node));
             Node desired = NodeMapper.fromDeclaration(node, id, declaration, before);

@@ -1,6 +1,6 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.NodeId;
@@ -27,14 +27,14 @@ final class FailureDomainValidator {
 
     private record Placement(RegionId region, ZoneId zone, boolean nofailover) {
 
-        static Placement of(NodeDeclaration node) {
+        static Placement of(NodeSpec node) {
             return new Placement(node.region(), node.zone(), node.nofailover());
         }
     }
 
     private FailureDomainValidator() {}
 
-    static void check(FailoverPolicy policy, List<NodeDeclaration> nodes, Violations violations) {
+    static void check(FailoverPolicy policy, List<NodeSpec> nodes, Violations violations) {
         if (policy.failureDomain() != FailureDomain.NODE && policy.durability() != Durability.QUORUM) {
             violations.add(
                     FIELD,
@@ -48,7 +48,7 @@ final class FailureDomainValidator {
     }
 
     /** Validates a change to one node. A new node cannot invalidate a placement. */
-    static void check(NodeId id, NodeDeclaration declared, ClusterSnapshot cluster, Violations violations) {
+    static void check(NodeId id, NodeSpec declared, ClusterSnapshot cluster, Violations violations) {
         cluster.nodes().stream()
                 .filter(node -> node.id().equals(id) && isPlaced(declared))
                 .findFirst()
@@ -73,7 +73,7 @@ final class FailureDomainValidator {
     }
 
     /** Bean Validation reports missing values. */
-    private static boolean isPlaced(@Nullable NodeDeclaration node) {
+    private static boolean isPlaced(@Nullable NodeSpec node) {
         return node != null && node.region() != null && node.zone() != null;
     }
 

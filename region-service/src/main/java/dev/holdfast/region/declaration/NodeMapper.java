@@ -1,6 +1,6 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -18,8 +18,7 @@ public final class NodeMapper {
      * Builds the node that results from a declaration. A new node, or one with a new address, must synchronize first.
      * If the declaration omits the admin state, an existing node retains its state and a new node is enabled.
      */
-    public static Node fromDeclaration(
-            NodeId id, ClusterId cluster, NodeDeclaration declaration, Optional<Node> existing) {
+    public static Node fromDeclaration(NodeId id, ClusterId cluster, NodeSpec declaration, Optional<Node> existing) {
         AdminState before = existing.map(Node::adminState).orElse(AdminState.ENABLED);
         Optional<Long> synchronizedIn = existing.filter(node -> node.address().equals(declaration.address()))
                 .flatMap(Node::synchronizedIn);
@@ -54,23 +53,22 @@ public final class NodeMapper {
     }
 
     /** Returns a standalone declaration of the node. Omits the admin state, which operators set separately. */
-    public static NodeDeclaration toDeclaration(Node node) {
+    public static NodeSpec toDeclaration(Node node) {
         return toDeclaration(node, Optional.of(node.cluster()), Optional.empty());
     }
 
     /** Like {@link #toDeclaration(Node)}, for use within the declaration of the node's cluster. */
-    public static NodeDeclaration toNestedDeclaration(Node node) {
+    public static NodeSpec toNestedDeclaration(Node node) {
         return toDeclaration(node, Optional.empty(), Optional.empty());
     }
 
     /** Returns a declaration with every field set. */
-    public static NodeDeclaration toFullDeclaration(Node node) {
+    public static NodeSpec toFullDeclaration(Node node) {
         return toDeclaration(node, Optional.of(node.cluster()), Optional.of(node.adminState()));
     }
 
-    private static NodeDeclaration toDeclaration(
-            Node node, Optional<ClusterId> cluster, Optional<AdminState> adminState) {
-        return new NodeDeclaration(
+    private static NodeSpec toDeclaration(Node node, Optional<ClusterId> cluster, Optional<AdminState> adminState) {
+        return new NodeSpec(
                 Optional.of(node.id()),
                 cluster,
                 node.region(),

@@ -1,6 +1,6 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -26,12 +26,11 @@ public final class NodeValidator {
     private NodeValidator() {}
 
     /** Validates the nodes of a cluster declaration. */
-    static void checkAll(
-            ClusterId cluster, List<NodeDeclaration> nodes, ExistingResources existing, Violations violations) {
+    static void checkAll(ClusterId cluster, List<NodeSpec> nodes, ExistingResources existing, Violations violations) {
         Set<NodeId> ids = new HashSet<>();
         Map<Endpoint, String> addresses = new HashMap<>();
         for (int i = 0; i < nodes.size(); i++) {
-            NodeDeclaration node = nodes.get(i);
+            NodeSpec node = nodes.get(i);
             if (node == null) {
                 continue;
             }
@@ -60,7 +59,7 @@ public final class NodeValidator {
 
     /** Validates a standalone declaration. {@code peers} can include the stored version of the node. */
     public static void check(
-            NodeId id, NodeDeclaration node, List<Node> peers, ExistingResources existing, Violations violations) {
+            NodeId id, NodeSpec node, List<Node> peers, ExistingResources existing, Violations violations) {
         violations.checkId(node.id(), id);
         if (node.cluster().isEmpty()) {
             violations.add("cluster", "is required");
@@ -79,8 +78,7 @@ public final class NodeValidator {
         checkNode("", node, existing, violations);
     }
 
-    private static void checkNode(
-            String prefix, NodeDeclaration node, ExistingResources existing, Violations violations) {
+    private static void checkNode(String prefix, NodeSpec node, ExistingResources existing, Violations violations) {
         TextValidator.checkLabels(prefix + "labels", node.labels(), violations);
         checkLocality(prefix, node.region(), node.zone(), existing, violations);
         if (node.address() != null && !isWellFormed(node.address())) {

@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.check.CheckType;
@@ -73,7 +73,7 @@ public final class PostgresValidator {
     }
 
     /** Validates a standalone node declaration. {@code cluster} can include the stored version of the node. */
-    public static void check(NodeId id, NodeDeclaration node, ClusterSnapshot cluster, Violations violations) {
+    public static void check(NodeId id, NodeSpec node, ClusterSnapshot cluster, Violations violations) {
         checkAgent("", node, cluster.cluster().settings().postgresql().isPresent(), violations);
         cluster.nodes().stream()
                 .filter(peer -> !peer.id().equals(id)
@@ -96,10 +96,10 @@ public final class PostgresValidator {
                         + "add webhook with fence and promote, or remove this field");
     }
 
-    private static void checkAgents(List<NodeDeclaration> nodes, boolean postgresql, Violations violations) {
+    private static void checkAgents(List<NodeSpec> nodes, boolean postgresql, Violations violations) {
         Map<Endpoint, String> agents = new HashMap<>();
         for (int i = 0; i < nodes.size(); i++) {
-            NodeDeclaration node = nodes.get(i);
+            NodeSpec node = nodes.get(i);
             if (node == null) {
                 continue;
             }
@@ -112,7 +112,7 @@ public final class PostgresValidator {
         }
     }
 
-    private static void checkAgent(String prefix, NodeDeclaration node, boolean postgresql, Violations violations) {
+    private static void checkAgent(String prefix, NodeSpec node, boolean postgresql, Violations violations) {
         String field = prefix + "agent";
         violations.addIf(
                 postgresql && node.agent().isEmpty(),

@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.NodeId;
@@ -32,7 +32,7 @@ public final class PrimaryValidator {
                 declared.postgresql().isPresent(),
                 violations);
         checkWebhook(settings, declared, violations);
-        List<NodeDeclaration> nodes = declared.nodes();
+        List<NodeSpec> nodes = declared.nodes();
         for (Node node : existing.nodes()) {
             if (existing.roleOf(node.id()) != NodeRole.PRIMARY) {
                 continue;
@@ -79,7 +79,7 @@ public final class PrimaryValidator {
     }
 
     /** Validates the declaration of one node of the cluster. The node can be new. */
-    public static void check(ClusterSnapshot cluster, NodeId id, NodeDeclaration declared, Violations violations) {
+    public static void check(ClusterSnapshot cluster, NodeId id, NodeSpec declared, Violations violations) {
         cluster.nodes().stream()
                 .filter(node -> node.id().equals(id) && cluster.roleOf(id) == NodeRole.PRIMARY)
                 .forEach(node -> check(node, declared, "", violations));
@@ -115,7 +115,7 @@ public final class PrimaryValidator {
         FailureDomainValidator.requireDeletable(cluster, node.id());
     }
 
-    private static void check(Node primary, NodeDeclaration declared, String prefix, Violations violations) {
+    private static void check(Node primary, NodeSpec declared, String prefix, Violations violations) {
         if (declared.address() != null && !declared.address().equals(primary.address())) {
             violations.addConflict(
                     ProblemCode.NODE_IS_PRIMARY,
@@ -134,9 +134,9 @@ public final class PrimaryValidator {
         }
     }
 
-    private static int indexOf(NodeId id, List<NodeDeclaration> nodes) {
+    private static int indexOf(NodeId id, List<NodeSpec> nodes) {
         for (int i = 0; i < nodes.size(); i++) {
-            NodeDeclaration node = nodes.get(i);
+            NodeSpec node = nodes.get(i);
             if (node != null && node.id().filter(id::equals).isPresent()) {
                 return i;
             }

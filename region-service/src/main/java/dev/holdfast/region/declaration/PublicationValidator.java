@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
@@ -36,7 +36,7 @@ public final class PublicationValidator {
         publish.dns().ifPresent(dns -> checkKind(dns, hasPrimary, violations));
         publish.dns().ifPresent(dns -> check(id, dns, existing, violations));
         publish.kubernetes().ifPresent(kubernetes -> check(id, kubernetes, existing, violations));
-        List<NodeDeclaration> nodes = declared.nodes();
+        List<NodeSpec> nodes = declared.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i) != null) {
                 checkAddress("nodes[" + i + "].address", nodes.get(i).address(), violations);
@@ -45,7 +45,7 @@ public final class PublicationValidator {
     }
 
     /** Validates a standalone node declaration against {@code cluster}. */
-    public static void check(NodeDeclaration node, Cluster cluster, Violations violations) {
+    public static void check(NodeSpec node, Cluster cluster, Violations violations) {
         if (cluster.settings().publish().isPresent()) {
             checkAddress("address", node.address(), violations);
         }

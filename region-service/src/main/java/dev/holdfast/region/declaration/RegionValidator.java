@@ -1,6 +1,6 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.RegionDeclaration;
+import dev.holdfast.api.RegionSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
@@ -22,7 +22,7 @@ public final class RegionValidator {
 
     /** Validates a declaration against the nodes and hosts that are currently in the region. */
     public static void check(
-            RegionId id, RegionDeclaration declared, List<Node> nodes, List<Host> hosts, Violations violations) {
+            RegionId id, RegionSpec declared, List<Node> nodes, List<Host> hosts, Violations violations) {
         violations.checkId(declared.id(), id);
         declared.displayName().ifPresent(name -> {
             TextValidator.check("displayName", name, violations);

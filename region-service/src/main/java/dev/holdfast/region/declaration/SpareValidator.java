@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Redundancy;
@@ -16,9 +16,9 @@ public final class SpareValidator {
 
     static void check(ClusterDeclaration declared, ExistingResources existing, Violations violations) {
         boolean hasSpares = declared.redundancy() == Redundancy.N_PLUS_ONE;
-        List<NodeDeclaration> nodes = declared.nodes();
+        List<NodeSpec> nodes = declared.nodes();
         for (int i = 0; i < nodes.size(); i++) {
-            NodeDeclaration node = nodes.get(i);
+            NodeSpec node = nodes.get(i);
             if (node != null) {
                 check("nodes[" + i + "].", node, hasSpares, violations);
             }
@@ -44,7 +44,7 @@ public final class SpareValidator {
     }
 
     /** Validates a standalone node declaration. {@code cluster} can include the stored version of the node. */
-    public static void check(NodeId id, NodeDeclaration node, ClusterSnapshot cluster, Violations violations) {
+    public static void check(NodeId id, NodeSpec node, ClusterSnapshot cluster, Violations violations) {
         boolean hasSpares = cluster.cluster().settings().redundancy() == Redundancy.N_PLUS_ONE;
         check("", node, hasSpares, violations);
         long others = cluster.nodes().stream()
@@ -59,7 +59,7 @@ public final class SpareValidator {
                         "spare", "would leave " + others + " non-spare nodes, but spares.required is " + required));
     }
 
-    private static void check(String prefix, NodeDeclaration node, boolean hasSpares, Violations violations) {
+    private static void check(String prefix, NodeSpec node, boolean hasSpares, Violations violations) {
         if (node.spare() && !hasSpares) {
             violations.add(prefix + "spare", "applies only to clusters with redundancy N_PLUS_ONE; remove it");
         }

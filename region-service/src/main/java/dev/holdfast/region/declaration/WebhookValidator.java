@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
@@ -88,7 +88,7 @@ final class WebhookValidator {
     private static boolean isListed(NodeId node, ClusterDeclaration declared) {
         return declared.nodes().stream()
                 .filter(Objects::nonNull)
-                .map(NodeDeclaration::id)
+                .map(NodeSpec::id)
                 .anyMatch(id -> id.filter(node::equals).isPresent());
     }
 }

@@ -17,8 +17,8 @@ import dev.holdfast.region.deployment.decision.ScalingDecider;
 import dev.holdfast.region.deployment.decision.ScalingInputs;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
-import dev.holdfast.region.deployment.model.ApplicationSettings.RegionSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
+import dev.holdfast.region.deployment.model.ApplicationSpec.RegionSettings;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.Scale;
 import dev.holdfast.region.deployment.model.Scaling;
@@ -127,7 +127,7 @@ final class Autoscaler {
          * Returns the instance count that the region needs for failback: its declared proportion of the instances that
          * currently serve elsewhere. Returns 0 if the region is not failing back.
          */
-        int instancesForFailback(Application application, ApplicationSettings declared, RegionId region) {
+        int instancesForFailback(Application application, ApplicationSpec declared, RegionId region) {
             if (!failingBack.contains(region)) {
                 return 0;
             }

@@ -11,7 +11,7 @@ import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
 import dev.holdfast.region.deployment.decision.WorkloadSnapshot.DeployedApplication;
 import dev.holdfast.region.deployment.kubernetes.DesiredPods;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -65,10 +65,10 @@ record WorkloadInventory(
      * @param declared its settings before scaling; empty unless it is deployed with scaling enabled
      * @param scales its stored instance counts
      */
-    record Workload(WorkloadSnapshot snapshot, Optional<ApplicationSettings> declared, List<Scale> scales) {
+    record Workload(WorkloadSnapshot snapshot, Optional<ApplicationSpec> declared, List<Scale> scales) {
 
         static Workload of(StateView view, WorkloadSnapshot snapshot) {
-            Optional<ApplicationSettings> declared = snapshot.deployedApplication()
+            Optional<ApplicationSpec> declared = snapshot.deployedApplication()
                     .filter(deployed -> deployed.application().settings().regions().values().stream()
                             .anyMatch(regional -> regional.scaling().isPresent()))
                     .flatMap(_ -> view.resource(RegionResources.APPLICATION, snapshot.cluster()))
@@ -194,7 +194,7 @@ record WorkloadInventory(
 
     /** Returns empty if the release no longer exists. A running instance is then left alone until it must stop. */
     private static Optional<InstanceSpec> instanceSpec(Instance instance, DeployedApplication deployed) {
-        ApplicationSettings settings = deployed.application().settings();
+        ApplicationSpec settings = deployed.application().settings();
         Resources resources = settings.resourcesIn(instance.region());
         return Optional.ofNullable(deployed.releases().get(instance.release()))
                 .flatMap(release -> release.artifact()

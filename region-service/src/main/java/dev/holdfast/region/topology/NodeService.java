@@ -1,7 +1,7 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.AdminStateRequest;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.NodeView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -87,7 +87,7 @@ final class NodeService {
             StateChange change,
             Preconditions preconditions,
             NodeId id,
-            NodeDeclaration declared,
+            NodeSpec declared,
             Optional<String> forceReason) {
         Optional<Node> existing = change.node(id);
         preconditions.require("node " + id, existing.map(Node::version));
@@ -132,8 +132,8 @@ final class NodeService {
 
     ResponseEntity<?> patch(
             StateChange change, Preconditions preconditions, NodeId id, JsonNode patch, Optional<String> forceReason) {
-        NodeDeclaration current = NodeMapper.toDeclaration(require(change, id));
-        NodeDeclaration patched = documents.applyPatch(current, patch, NodeDeclaration.class);
+        NodeSpec current = NodeMapper.toDeclaration(require(change, id));
+        NodeSpec patched = documents.applyPatch(current, patch, NodeSpec.class);
         return declare(change, preconditions, id, patched, forceReason);
     }
 

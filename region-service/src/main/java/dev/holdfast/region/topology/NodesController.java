@@ -7,7 +7,7 @@ import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.AdminStateRequest;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.NodeView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.health.HealthStatus;
@@ -108,8 +108,8 @@ class NodesController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(mediaType = JSON, schema = @Schema(implementation = NodeDeclaration.class)),
-                @Content(mediaType = YAML, schema = @Schema(implementation = NodeDeclaration.class))
+                @Content(mediaType = JSON, schema = @Schema(implementation = NodeSpec.class)),
+                @Content(mediaType = YAML, schema = @Schema(implementation = NodeSpec.class))
             })
     @ApiResponse(
             responseCode = "200",
@@ -123,7 +123,7 @@ class NodesController {
             @PathVariable NodeId id,
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = REASON_DESCRIPTION) @RequestParam Optional<String> reason,
-            @RequestBody NodeDeclaration declaration,
+            @RequestBody NodeSpec declaration,
             WriteRequest request) {
         Optional<String> forceReason = authorizeForce(force, reason);
         return writes.execute(
@@ -142,7 +142,7 @@ class NodesController {
             description = "Applies a JSON merge patch (RFC 7396) to the declaration.")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = NodeDeclaration.class)))
+            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = NodeSpec.class)))
     @ApiResponse(
             responseCode = "200",
             description = "The updated node",

@@ -1,6 +1,6 @@
 package dev.holdfast.region.topology;
 
-import dev.holdfast.api.RegionDeclaration;
+import dev.holdfast.api.RegionSpec;
 import dev.holdfast.api.RegionView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -63,8 +63,7 @@ public final class RegionService {
                 .toList();
     }
 
-    ResponseEntity<?> declare(
-            StateChange change, Preconditions preconditions, RegionId id, RegionDeclaration declared) {
+    ResponseEntity<?> declare(StateChange change, Preconditions preconditions, RegionId id, RegionSpec declared) {
         Optional<Region> existing = change.region(id);
         preconditions.require("region " + id, existing.map(Region::version));
         List<Node> nodes = nodesIn(change, id);
@@ -94,8 +93,7 @@ public final class RegionService {
     }
 
     ResponseEntity<?> patch(StateChange change, Preconditions preconditions, RegionId id, JsonNode patch) {
-        RegionDeclaration patched =
-                documents.applyPatch(toDeclaration(require(change, id)), patch, RegionDeclaration.class);
+        RegionSpec patched = documents.applyPatch(toDeclaration(require(change, id)), patch, RegionSpec.class);
         return declare(change, preconditions, id, patched);
     }
 
@@ -136,8 +134,8 @@ public final class RegionService {
                 region.id(), region.displayName(), region.zones(), region.labels(), nodes, region.version());
     }
 
-    private static RegionDeclaration toDeclaration(Region region) {
-        return new RegionDeclaration(
+    private static RegionSpec toDeclaration(Region region) {
+        return new RegionSpec(
                 Optional.of(region.id()), Optional.of(region.displayName()), region.zones(), region.labels());
     }
 

@@ -7,7 +7,7 @@ import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.Page;
-import dev.holdfast.api.RegionDeclaration;
+import dev.holdfast.api.RegionSpec;
 import dev.holdfast.api.RegionView;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.Region;
@@ -80,8 +80,8 @@ class RegionsController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(mediaType = JSON, schema = @Schema(implementation = RegionDeclaration.class)),
-                @Content(mediaType = YAML, schema = @Schema(implementation = RegionDeclaration.class))
+                @Content(mediaType = JSON, schema = @Schema(implementation = RegionSpec.class)),
+                @Content(mediaType = YAML, schema = @Schema(implementation = RegionSpec.class))
             })
     @ApiResponse(
             responseCode = "200",
@@ -91,8 +91,7 @@ class RegionsController {
             responseCode = "201",
             description = "The new region",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
-    ResponseEntity<?> declare(
-            @PathVariable RegionId id, @RequestBody RegionDeclaration declaration, WriteRequest request) {
+    ResponseEntity<?> declare(@PathVariable RegionId id, @RequestBody RegionSpec declaration, WriteRequest request) {
         return writes.execute(
                 request,
                 Optional.of(declaration),
@@ -109,7 +108,7 @@ class RegionsController {
             description = "Applies a JSON merge patch (RFC 7396) to the declaration.")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = RegionDeclaration.class)))
+            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = RegionSpec.class)))
     @ApiResponse(
             responseCode = "200",
             description = "The updated region",

@@ -71,7 +71,7 @@ final class SafetyRuleService {
     }
 
     ResponseEntity<?> declare(
-            StateChange change, Preconditions preconditions, SafetyRuleId id, SafetyRuleDeclaration declared) {
+            StateChange change, Preconditions preconditions, SafetyRuleId id, SafetyRuleSpec declared) {
         Optional<SafetyRule> existing = find(change, id);
         preconditions.require("safety rule " + id, existing.map(SafetyRule::version));
         Violations violations = documents.validate(declared);
@@ -111,15 +111,14 @@ final class SafetyRuleService {
         preconditions.require("safety rule " + id, Optional.of(rule.version()));
         change.record(JournalEntry.of(
                         EventType.SAFETY_RULE_DELETED, Caller.current().name(), "Safety rule " + id + " was deleted")
-                .with(documents.toFieldMap(SafetyRuleDeclaration.of(rule))));
+                .with(documents.toFieldMap(SafetyRuleSpec.of(rule))));
         change.delete(RegionResources.SAFETY_RULE, id);
         return ResourceResponses.noContent();
     }
 
     private SafetyRule saveAndJournal(
             StateChange change, Optional<SafetyRule> before, SafetyRule after, String reason) {
-        Map<String, Object> changes =
-                documents.diff(before.map(SafetyRuleDeclaration::of), SafetyRuleDeclaration.of(after));
+        Map<String, Object> changes = documents.diff(before.map(SafetyRuleSpec::of), SafetyRuleSpec.of(after));
         String message = before.isEmpty()
                 ? "Safety rule " + after.id() + " was created"
                 : "Safety rule " + after.id() + " was updated: " + DocumentDiff.describe(changes);
@@ -129,7 +128,7 @@ final class SafetyRuleService {
         return change.put(RegionResources.SAFETY_RULE, after);
     }
 
-    private static void check(StateView view, SafetyRuleId id, SafetyRuleDeclaration declared, Violations violations) {
+    private static void check(StateView view, SafetyRuleId id, SafetyRuleSpec declared, Violations violations) {
         if (id.equals(SafetyRule.ONE_REGION)) {
             violations.add("id", id + " is a built-in rule and cannot be changed; choose another ID");
         }

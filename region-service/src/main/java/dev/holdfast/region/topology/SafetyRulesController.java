@@ -76,8 +76,8 @@ class SafetyRulesController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleDeclaration.class)),
-                @Content(mediaType = YAML, schema = @Schema(implementation = SafetyRuleDeclaration.class))
+                @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleSpec.class)),
+                @Content(mediaType = YAML, schema = @Schema(implementation = SafetyRuleSpec.class))
             })
     @ApiResponse(
             responseCode = "200",
@@ -88,7 +88,7 @@ class SafetyRulesController {
             description = "The new rule",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
     ResponseEntity<?> declare(
-            @PathVariable SafetyRuleId id, @RequestBody SafetyRuleDeclaration declaration, WriteRequest request) {
+            @PathVariable SafetyRuleId id, @RequestBody SafetyRuleSpec declaration, WriteRequest request) {
         return writes.execute(
                 request,
                 Optional.of(declaration),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
@@ -299,8 +299,8 @@ class DeclarationValidationTest {
     }
 
     private static Node node(String id, String address) {
-        NodeDeclaration declaration = HoldfastJson.jsonMapper()
-                .readValue("{\"address\": \"" + address + "\", " + NODE + "}", NodeDeclaration.class);
+        NodeSpec declaration =
+                HoldfastJson.jsonMapper().readValue("{\"address\": \"" + address + "\", " + NODE + "}", NodeSpec.class);
         return NodeMapper.fromDeclaration(new NodeId(id), SHOP, declaration, Optional.empty())
                 .withSynchronizedIn(Optional.of(1L))
                 .withVersion(new Revision(3));

@@ -3,7 +3,7 @@ package dev.holdfast.region.declaration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
@@ -90,7 +90,7 @@ class PublicationValidatorTest {
         Violations alone = new Violations();
 
         PublicationValidator.check(
-                HoldfastJson.jsonMapper().readValue(node.replace('\'', '"'), NodeDeclaration.class),
+                HoldfastJson.jsonMapper().readValue(node.replace('\'', '"'), NodeSpec.class),
                 cluster("orders", publish + NODES + "}"),
                 alone);
 

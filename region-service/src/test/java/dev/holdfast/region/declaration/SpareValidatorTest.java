@@ -3,7 +3,7 @@ package dev.holdfast.region.declaration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.id.ClusterId;
@@ -73,7 +73,7 @@ class SpareValidatorTest {
         assertThat(declared.redundancy()).isEqualTo(Redundancy.N_PLUS_ONE);
         assertThat(declared.spares()).contains(SpareSettings.DEFAULT);
         assertThat(SpareSettings.DEFAULT.stabilization()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(declared.nodes()).extracting(NodeDeclaration::spare).containsExactly(false, false, true);
+        assertThat(declared.nodes()).extracting(NodeSpec::spare).containsExactly(false, false, true);
     }
 
     @Test
@@ -91,7 +91,7 @@ class SpareValidatorTest {
                 .toList();
         ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
                 new Cluster(SHOP, declared.toSettings(), new Revision(1)), nodes, List.of(), Optional.empty());
-        NodeDeclaration spare = declared.nodes().getLast();
+        NodeSpec spare = declared.nodes().getLast();
 
         Violations violations = new Violations();
         SpareValidator.check(new NodeId("shop-1"), spare, clusterSnapshot, violations);

@@ -24,7 +24,7 @@ import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.deployment.decision.ObservedPods;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Container;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
@@ -100,8 +100,8 @@ class AutoscalerTest {
 
     @BeforeEach
     void deployed() {
-        ApplicationSettings.RegionSettings regional =
-                new ApplicationSettings.RegionSettings(3, Map.of(), Optional.of(SCALING), Resources.NONE);
+        ApplicationSpec.RegionSettings regional =
+                new ApplicationSpec.RegionSettings(3, Map.of(), Optional.of(SCALING), Resources.NONE);
         Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
         store.change(change -> {
             change.record(entry(EventType.APPLICATION_DECLARED));
@@ -112,7 +112,7 @@ class AutoscalerTest {
                     RegionResources.APPLICATION,
                     new Application(
                             SHOP,
-                            new ApplicationSettings(
+                            new ApplicationSpec(
                                     Map.of(EU, regional, US, regional), RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
                             Revision.NONE));
             Rollout done =
@@ -206,14 +206,14 @@ class AutoscalerTest {
             RegionId ap = change.put(region("ap", "a")).id();
             Application shop =
                     change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
-            Map<RegionId, ApplicationSettings.RegionSettings> regions =
+            Map<RegionId, ApplicationSpec.RegionSettings> regions =
                     new HashMap<>(shop.settings().regions());
             regions.put(ap, Objects.requireNonNull(regions.get(EU)));
             change.put(
                     RegionResources.APPLICATION,
                     new Application(
                             SHOP,
-                            new ApplicationSettings(regions, RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
+                            new ApplicationSpec(regions, RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
                             shop.version()));
             Cluster cluster = change.cluster(SHOP).orElseThrow();
             RegionPreference order = new RegionPreference(RegionPolicy.PRIORITY, List.of(US, EU, ap), Map.of());

@@ -28,7 +28,7 @@ import dev.holdfast.region.InstrumentedStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Host;
@@ -138,10 +138,10 @@ class WorkloadReconcilerTest {
                     RegionResources.APPLICATION,
                     new Application(
                             SHOP,
-                            new ApplicationSettings(
+                            new ApplicationSpec(
                                     Map.of(
                                             NORTH,
-                                            new ApplicationSettings.RegionSettings(
+                                            new ApplicationSpec.RegionSettings(
                                                     NODES, Map.of("LEVEL", "debug"), Optional.empty(), Resources.NONE)),
                                     RolloutPlan.DEFAULT,
                                     Duration.ofSeconds(5)),
@@ -491,10 +491,10 @@ class WorkloadReconcilerTest {
                     RegionResources.APPLICATION,
                     new Application(
                             SHOP,
-                            new ApplicationSettings(
+                            new ApplicationSpec(
                                     Map.of(
                                             NORTH,
-                                            new ApplicationSettings.RegionSettings(
+                                            new ApplicationSpec.RegionSettings(
                                                     NODES, Map.of(), Optional.of(scaling), Resources.NONE)),
                                     RolloutPlan.DEFAULT,
                                     Duration.ofSeconds(5)),
@@ -505,7 +505,7 @@ class WorkloadReconcilerTest {
     /** Declares and deploys a second application with one instance. */
     private ClusterId deployOther(String name, Resources resources) {
         ClusterId id = new ClusterId(name);
-        var regional = new ApplicationSettings.RegionSettings(1, Map.of(), Optional.empty(), resources);
+        var regional = new ApplicationSpec.RegionSettings(1, Map.of(), Optional.empty(), resources);
         store.change(change -> {
             change.record(entry(EventType.APPLICATION_DECLARED));
             change.put(cluster(name));
@@ -513,7 +513,7 @@ class WorkloadReconcilerTest {
                     RegionResources.APPLICATION,
                     new Application(
                             id,
-                            new ApplicationSettings(Map.of(NORTH, regional), RolloutPlan.DEFAULT, TICK),
+                            new ApplicationSpec(Map.of(NORTH, regional), RolloutPlan.DEFAULT, TICK),
                             Revision.NONE));
         });
         deploy(id, 1);

@@ -33,7 +33,7 @@ import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.InstrumentedStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Scaling;
@@ -317,15 +317,15 @@ class EvacuationReconcilerTest {
     }
 
     private void declareApplication(Optional<Scaling> scaling) {
-        ApplicationSettings.RegionSettings regional =
-                new ApplicationSettings.RegionSettings(2, Map.of(), scaling, Resources.NONE);
+        ApplicationSpec.RegionSettings regional =
+                new ApplicationSpec.RegionSettings(2, Map.of(), scaling, Resources.NONE);
         store.change(change -> {
             change.record(entry(EventType.APPLICATION_DECLARED));
             return change.put(
                     RegionResources.APPLICATION,
                     new Application(
                             SHOP,
-                            new ApplicationSettings(
+                            new ApplicationSpec(
                                     Map.of(EU, regional, new RegionId("us"), regional), RolloutPlan.DEFAULT, TICK),
                             Revision.NONE));
         });

@@ -33,7 +33,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Host;
@@ -254,10 +254,10 @@ class RegionResourcesTest {
     private static Application shop() {
         return new Application(
                 SHOP,
-                new ApplicationSettings(
+                new ApplicationSpec(
                         Map.of(
                                 NORTH,
-                                new ApplicationSettings.RegionSettings(
+                                new ApplicationSpec.RegionSettings(
                                         2, Map.of("LEVEL", "info"), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,
                         Duration.ofSeconds(30)),

@@ -29,9 +29,9 @@ class ChartSchemaTest {
 
     @Test
     void matchesTheDeclarationsOfTheApi() throws IOException {
-        define("#/components/schemas/RegionDeclaration");
+        define("#/components/schemas/RegionSpec");
         define("#/components/schemas/ClusterDeclaration");
-        define("#/components/schemas/AlertRulesControllerAlertRuleDeclaration");
+        define("#/components/schemas/AlertRuleSpec");
         definitions.set(
                 "AlertRuleId",
                 convert(api.requiredAt("/components/schemas/AlertRulesControllerAlertRuleView/properties/id")));

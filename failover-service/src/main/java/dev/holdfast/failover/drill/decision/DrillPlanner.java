@@ -5,7 +5,7 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.model.health.HealthStatus;
@@ -119,7 +119,7 @@ public final class DrillPlanner {
         return OperationStep.pending(id, kind, Optional.empty(), Map.of(), dependsOn);
     }
 
-    private static void requireLossless(StateView view, DrPlanDeclaration plan) {
+    private static void requireLossless(StateView view, DrPlanSpec plan) {
         for (DrStep step : plan.steps()) {
             boolean async = step.failover()
                     .flatMap(failover -> view.cluster(failover.cluster()))
@@ -137,7 +137,7 @@ public final class DrillPlanner {
     }
 
     /** Returns the incidents that the store shows. Only region-service knows of failed regions and evacuations. */
-    static List<String> incidents(StateView view, DrPlanDeclaration plan) {
+    static List<String> incidents(StateView view, DrPlanSpec plan) {
         List<String> incidents = new ArrayList<>();
         for (Operation operation : view.activeOperations()) {
             if (operation.type().equals(PlanRun.EXECUTION)) {
@@ -161,7 +161,7 @@ public final class DrillPlanner {
     }
 
     /** Returns the clusters that the plan names, or that have a node in a region whose traffic it changes. */
-    static List<ClusterSnapshot> affectedClusters(StateView view, DrPlanDeclaration plan) {
+    static List<ClusterSnapshot> affectedClusters(StateView view, DrPlanSpec plan) {
         Set<RegionId> regions = plan.steps().stream()
                 .flatMap(step -> step.control().stream())
                 .filter(control -> control.cluster().isEmpty())

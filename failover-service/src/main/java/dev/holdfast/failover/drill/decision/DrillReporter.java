@@ -5,7 +5,7 @@ import dev.holdfast.failover.drill.decision.DrillReport.State;
 import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.decision.PromotionStep;
 import dev.holdfast.failover.drplan.decision.RunStep;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.platform.store.operation.Operation;
@@ -49,7 +49,7 @@ public final class DrillReporter {
     }
 
     private DrillReport build() {
-        DrPlanDeclaration.Objectives objectives = run.declaration().objectives();
+        DrPlanSpec.Objectives objectives = run.declaration().objectives();
         return new DrillReport(
                 operation.id(),
                 run.plan(),

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.drplan.api;
 
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.StateView;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param readiness the status at the last periodic assessment; empty until this version has been assessed
  */
 public record DrPlanView(
-        DrPlanId id, DrPlanDeclaration declaration, Optional<DrPlanReadiness.Status> readiness, Revision version) {
+        DrPlanId id, DrPlanSpec declaration, Optional<DrPlanReadiness.Status> readiness, Revision version) {
 
     static DrPlanView of(StateView view, DrPlan plan) {
         return new DrPlanView(

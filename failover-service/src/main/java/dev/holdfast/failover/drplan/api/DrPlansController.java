@@ -10,9 +10,9 @@ import dev.holdfast.failover.drplan.decision.PlanRun;
 import dev.holdfast.failover.drplan.decision.Runbook;
 import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.failover.maintenance.api.OperationCommands;
@@ -112,7 +112,7 @@ class DrPlansController {
             A secret that is sent as `***` is retained. Rejected while the plan is executed or drilled live.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = DrPlanDeclaration.class)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = DrPlanSpec.class)))
     @ApiResponse(
             responseCode = "200",
             description = "The updated plan",
@@ -125,7 +125,7 @@ class DrPlansController {
             @PathVariable DrPlanId id,
             @Parameter(description = "The plan ID. Required to remove or rename a step.") @RequestParam
                     Optional<DrPlanId> confirm,
-            @Valid @RequestBody DrPlanDeclaration body,
+            @Valid @RequestBody DrPlanSpec body,
             WriteRequest request) {
         return writes.execute(request, Optional.of(body), change -> {
             Optional<DrPlan> existing = change.resource(DrPlan.TYPE, id);

@@ -5,7 +5,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.failover.drplan.model.DrillSettings;
@@ -46,8 +46,7 @@ public final class DrPlanValidator {
      *
      * @throws ProblemException {@code validation-failed}, with every invalid field
      */
-    public static DrPlanDeclaration validate(
-            StateView view, DrPlanDeclaration plan, Optional<DrPlanDeclaration> stored) {
+    public static DrPlanSpec validate(StateView view, DrPlanSpec plan, Optional<DrPlanSpec> stored) {
         DrPlanValidator validator = new DrPlanValidator(view);
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < plan.steps().size(); i++) {
@@ -83,7 +82,7 @@ public final class DrPlanValidator {
                 .toList();
     }
 
-    private static Optional<String> secretOf(DrStep step, Optional<DrPlanDeclaration> stored) {
+    private static Optional<String> secretOf(DrStep step, Optional<DrPlanSpec> stored) {
         return step.secret()
                 .filter(secret -> !secret.equals(RestartHook.MASKED))
                 .or(() -> stored.flatMap(before -> before.step(step.id()))
@@ -106,7 +105,7 @@ public final class DrPlanValidator {
         }
     }
 
-    private void checkStep(String field, DrStep step, DrPlanDeclaration plan) {
+    private void checkStep(String field, DrStep step, DrPlanSpec plan) {
         step.dependsOn().orElse(List.of()).stream()
                 .filter(id -> plan.step(id).isEmpty())
                 .findFirst()

@@ -2,8 +2,8 @@ package dev.holdfast.failover.drplan.decision;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanId;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.model.id.Revision;
@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record PlanRun(
         DrPlanId plan,
         Revision planVersion,
-        DrPlanDeclaration declaration,
+        DrPlanSpec declaration,
         Optional<DrillMode> drill,
         Optional<String> reason) {
 
@@ -69,7 +69,7 @@ public record PlanRun(
      *
      * @throws ProblemException if the dependencies form a cycle
      */
-    public static List<OperationStep> orderedSteps(DrPlanDeclaration plan) {
+    public static List<OperationStep> orderedSteps(DrPlanSpec plan) {
         return OperationDefinition.inDependencyOrder(plan.steps().stream()
                 .map(step -> OperationStep.pending(
                         step.id(), step.kind().field(), Optional.empty(), Map.of(), plan.dependenciesOf(step)))

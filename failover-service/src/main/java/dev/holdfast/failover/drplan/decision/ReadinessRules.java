@@ -1,10 +1,10 @@
 package dev.holdfast.failover.drplan.decision;
 
 import dev.holdfast.api.replication.ReplicationView;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness.Check;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness.CheckType;
 import dev.holdfast.failover.drplan.model.DrPlanReadiness.Status;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Judges the evidence on whether one step of a plan would succeed. */
-public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
+public record ReadinessRules(DrPlanSpec plan, DrStep step) {
 
     /** The backlog above which a switchover is rejected. */
     private static final long MAX_LAG_BYTES = 64L << 20;
@@ -119,7 +119,7 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
         }
         Duration age = Duration.between(newest.get(), now);
         Duration archiveAge = Duration.between(until.get().isBefore(now) ? until.get() : now, now);
-        DrPlanDeclaration.Objectives objectives = plan.objectives();
+        DrPlanSpec.Objectives objectives = plan.objectives();
         boolean backupIsOld = age.compareTo(objectives.backupAge()) > 0;
         boolean archiveIsOld = archiveAge.compareTo(objectives.rpo()) > 0;
         return check(
@@ -145,7 +145,7 @@ public record ReadinessRules(DrPlanDeclaration plan, DrStep step) {
     }
 
     /** Judges whether the other regions can take the traffic of {@link #drainedControl}, all of it. */
-    public Check capacity(StateView view, RegionStatus region) {
+    public Check capacity(StateView view, RegionReport region) {
         RoutingControlId control = drainedControl().orElseThrow();
         List<ClusterId> stranded = view.clusters().stream()
                 .filter(cluster -> covers(control, cluster.id()) && !isScaledUpOutside(cluster.id(), control.region()))

@@ -4,7 +4,7 @@ import dev.holdfast.api.ApplicationScale;
 import dev.holdfast.api.RoutingControlRequest;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.drplan.model.DrPlan;
-import dev.holdfast.failover.drplan.model.DrPlanDeclaration;
+import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.model.backup.Shell;
 import dev.holdfast.platform.store.operation.OperationStep;
@@ -18,7 +18,7 @@ public final class Runbook {
     private Runbook() {}
 
     public static String render(DrPlan plan) {
-        DrPlanDeclaration declaration = plan.declaration();
+        DrPlanSpec declaration = plan.declaration();
         StringBuilder text = new StringBuilder("# DR plan " + plan.id() + "\n\n");
         declaration.description().ifPresent(description -> text.append(description + "\n\n"));
         text.append("""

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
-public record DrPlan(DrPlanId id, DrPlanDeclaration declaration, Revision version) {
+public record DrPlan(DrPlanId id, DrPlanSpec declaration, Revision version) {
 
     public static final ResourceType<DrPlan> TYPE = ResourceType.of(
             "dr-plan",

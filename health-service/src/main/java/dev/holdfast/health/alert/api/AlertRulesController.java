@@ -23,13 +23,10 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.validator.constraints.time.DurationMax;
-import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -44,13 +41,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(path = "/api/v1/alert-rules", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Alerts")
 class AlertRulesController {
-
-    /** The settings of a rule. An absent field has the rule's default. */
-    record AlertRuleDeclaration(
-            Optional<Boolean> enabled,
-            Optional<Severity> severity,
-            Optional<@DurationMin @DurationMax(days = 7) Duration> pendingPeriod,
-            Optional<@Min(1) Long> threshold) {}
 
     /** A rule with its effective settings. */
     record AlertRuleView(
@@ -109,10 +99,9 @@ class AlertRulesController {
             content =
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON_VALUE,
-                            schema = @Schema(implementation = AlertRuleDeclaration.class)))
+                            schema = @Schema(implementation = AlertRuleSpec.class)))
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = AlertRuleView.class)))
-    ResponseEntity<?> put(
-            @PathVariable AlertType id, @Valid @RequestBody AlertRuleDeclaration body, WriteRequest request) {
+    ResponseEntity<?> put(@PathVariable AlertType id, @Valid @RequestBody AlertRuleSpec body, WriteRequest request) {
         body.threshold().ifPresent(threshold -> validateThreshold(id, threshold));
         String caller = Caller.current().name();
         return writes.execute(request, Optional.of(body), change -> {

@@ -9,7 +9,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import dev.holdfast.api.RegionDeclaration;
+import dev.holdfast.api.RegionSpec;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.platform.authentication.TokenDirectory;
@@ -211,7 +211,7 @@ class WebAutoConfigurationTest {
         }
 
         @PutMapping("/api/v1/things/{id}")
-        RegionDeclaration put(@PathVariable NodeId id, @Valid @RequestBody RegionDeclaration declaration) {
+        RegionSpec put(@PathVariable NodeId id, @Valid @RequestBody RegionSpec declaration) {
             return declaration;
         }
 

@@ -5,7 +5,7 @@ import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.region.declaration.HookSecretResolver;
 import dev.holdfast.region.declaration.Violations;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Chart;
 import dev.holdfast.region.deployment.model.Release;
 import java.net.URI;
@@ -21,8 +21,7 @@ final class ApplicationSecrets {
     private ApplicationSecrets() {}
 
     /** Resolves each masked variable from the same region of {@code stored}. */
-    static ApplicationSettings resolve(
-            ApplicationSettings declared, Optional<ApplicationSettings> stored, Violations violations) {
+    static ApplicationSpec resolve(ApplicationSpec declared, Optional<ApplicationSpec> stored, Violations violations) {
         return declared.withEnvironments((region, environment) -> HookSecretResolver.resolve(
                 "regions[" + region + "].environment", environment, environmentOf(stored, region), violations));
     }
@@ -74,7 +73,7 @@ final class ApplicationSecrets {
     }
 
     /** Returns a journal entry for each variable whose value changed, which a diff of masked settings cannot show. */
-    static Map<String, Object> describeChanges(Optional<ApplicationSettings> before, ApplicationSettings after) {
+    static Map<String, Object> describeChanges(Optional<ApplicationSpec> before, ApplicationSpec after) {
         Map<String, Object> changes = new TreeMap<>();
         after.regions()
                 .forEach((region, regional) -> regional.environment().forEach((name, value) -> {
@@ -112,9 +111,9 @@ final class ApplicationSecrets {
         };
     }
 
-    private static Map<String, String> environmentOf(Optional<ApplicationSettings> settings, RegionId region) {
+    private static Map<String, String> environmentOf(Optional<ApplicationSpec> settings, RegionId region) {
         return settings.map(present -> present.regions().get(region))
-                .map(ApplicationSettings.RegionSettings::environment)
+                .map(ApplicationSpec.RegionSettings::environment)
                 .orElse(Map.of());
     }
 }

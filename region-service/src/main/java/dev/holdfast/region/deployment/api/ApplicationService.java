@@ -19,7 +19,7 @@ import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Scaling;
 import dev.holdfast.region.request.DocumentProcessor;
@@ -67,9 +67,9 @@ final class ApplicationService {
             StateChange change,
             Preconditions preconditions,
             ClusterId id,
-            ApplicationSettings declared,
+            ApplicationSpec declared,
             Confirmation confirmation) {
-        Optional<ApplicationSettings> before =
+        Optional<ApplicationSpec> before =
                 change.resource(RegionResources.APPLICATION, id).map(Application::settings);
         ResponseEntity<?> response = save(change, preconditions, id, declared);
         // Only a valid declaration asks for confirmation. A rejection rolls the transaction back.
@@ -79,8 +79,8 @@ final class ApplicationService {
         return response;
     }
 
-    private static boolean runsIn(ApplicationSettings settings, RegionId region) {
-        ApplicationSettings.RegionSettings regional = settings.regions().get(region);
+    private static boolean runsIn(ApplicationSpec settings, RegionId region) {
+        ApplicationSpec.RegionSettings regional = settings.regions().get(region);
         return regional != null && (regional.nodes() > 0 || regional.scaling().isPresent());
     }
 
@@ -92,7 +92,7 @@ final class ApplicationService {
     }
 
     private ResponseEntity<?> save(
-            StateChange change, Preconditions preconditions, ClusterId id, ApplicationSettings declared) {
+            StateChange change, Preconditions preconditions, ClusterId id, ApplicationSpec declared) {
         Optional<Application> existing = change.resource(RegionResources.APPLICATION, id);
         preconditions.require("application " + id, existing.map(Application::version));
         Violations violations = documents.validate(declared);
@@ -108,7 +108,7 @@ final class ApplicationService {
                 cluster.settings(),
                 change.regions().stream().map(Region::id).toList(),
                 violations);
-        ApplicationSettings resolved =
+        ApplicationSpec resolved =
                 ApplicationSecrets.resolve(declared, existing.map(Application::settings), violations);
         violations.throwIfAny();
         Application desired = new Application(
@@ -122,7 +122,7 @@ final class ApplicationService {
     }
 
     static ApplicationScale scaleOf(Application application, RegionId region) {
-        ApplicationSettings.RegionSettings regional =
+        ApplicationSpec.RegionSettings regional =
                 application.settings().regions().get(region);
         if (regional == null) {
             throw new ProblemException(
@@ -177,9 +177,9 @@ final class ApplicationService {
     }
 
     private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {
-        Optional<ApplicationSettings> previous = before.map(Application::settings);
+        Optional<ApplicationSpec> previous = before.map(Application::settings);
         Map<String, Object> changes = new LinkedHashMap<>(documents.diff(
-                previous.map(ApplicationSettings::withMaskedSecrets),
+                previous.map(ApplicationSpec::withMaskedSecrets),
                 after.settings().withMaskedSecrets()));
         changes.putAll(ApplicationSecrets.describeChanges(previous, after.settings()));
         String message = before.isEmpty()

@@ -6,7 +6,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.RolloutPlan;
 import dev.holdfast.region.deployment.model.Scaling;
@@ -31,7 +31,7 @@ public final class ApplicationValidator {
     /** Validates an application declaration; {@code regions} are all declared regions. */
     public static void check(
             ClusterId id,
-            ApplicationSettings declared,
+            ApplicationSpec declared,
             ClusterSettings cluster,
             Collection<RegionId> regions,
             Violations violations) {
@@ -77,7 +77,7 @@ public final class ApplicationValidator {
      * @param kubernetes regions that have a Kubernetes cluster
      */
     public static void check(
-            Release release, ApplicationSettings application, Set<RegionId> kubernetes, Violations violations) {
+            Release release, ApplicationSpec application, Set<RegionId> kubernetes, Violations violations) {
         long sourceCount = Stream.of(release.artifact(), release.container(), release.chart())
                 .filter(Optional::isPresent)
                 .count();
@@ -93,10 +93,7 @@ public final class ApplicationValidator {
     }
 
     private static void checkKubernetes(
-            RegionId region,
-            ApplicationSettings.RegionSettings regional,
-            Set<RegionId> kubernetes,
-            Violations violations) {
+            RegionId region, ApplicationSpec.RegionSettings regional, Set<RegionId> kubernetes, Violations violations) {
         if (!kubernetes.contains(region)) {
             violations.add(
                     "release",
@@ -118,7 +115,7 @@ public final class ApplicationValidator {
     }
 
     /** Validates a rollout plan; {@code field} is its path in the document. */
-    public static void check(String field, RolloutPlan plan, ApplicationSettings application, Violations violations) {
+    public static void check(String field, RolloutPlan plan, ApplicationSpec application, Violations violations) {
         checkWaves(field + ".waves", plan.waves(), application, violations);
         Strategy strategy = plan.strategy();
         boolean hasSingleNodeRegion = application.regions().values().stream()
@@ -139,7 +136,7 @@ public final class ApplicationValidator {
     }
 
     private static void checkWaves(
-            String field, List<List<RegionId>> waves, ApplicationSettings application, Violations violations) {
+            String field, List<List<RegionId>> waves, ApplicationSpec application, Violations violations) {
         Set<RegionId> seen = new HashSet<>();
         for (int wave = 0; wave < waves.size(); wave++) {
             for (int i = 0; i < waves.get(wave).size(); i++) {

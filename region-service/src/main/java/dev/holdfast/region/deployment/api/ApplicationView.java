@@ -2,7 +2,7 @@ package dev.holdfast.region.deployment.api;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.DeploymentId;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record ApplicationView(
         ClusterId id,
-        ApplicationSettings declaration,
+        ApplicationSpec declaration,
         Optional<String> paused,
         Optional<DeploymentId> deployment,
         List<Instance> instances,

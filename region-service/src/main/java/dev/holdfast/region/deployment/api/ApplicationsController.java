@@ -15,7 +15,7 @@ import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.RegionResources;
@@ -104,7 +104,7 @@ class ApplicationsController {
             immediately; other changes apply with the next deployment.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationSettings.class)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationSpec.class)))
     @ApiResponse(
             responseCode = "200",
             description = "The updated application",
@@ -117,7 +117,7 @@ class ApplicationsController {
             @PathVariable ClusterId id,
             @Parameter(description = "The application ID. Required to stop all instances in a region.") @RequestParam
                     Optional<ClusterId> confirm,
-            @RequestBody ApplicationSettings declaration,
+            @RequestBody ApplicationSpec declaration,
             WriteRequest request) {
         return writes.execute(
                 request,

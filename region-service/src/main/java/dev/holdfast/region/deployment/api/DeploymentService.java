@@ -17,7 +17,7 @@ import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.decision.DeploymentAction;
 import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentId;
 import dev.holdfast.region.deployment.model.DeploymentState;
@@ -161,7 +161,7 @@ final class DeploymentService {
 
     private static void requireCapacity(
             StateView view, Application application, Strategy strategy, Violations violations) {
-        ApplicationSettings settings = application
+        ApplicationSpec settings = application
                 .withScales(Workloads.scalesOf(view, application.cluster()))
                 .settings();
         List<Host> hosts = view.resources(RegionResources.HOST);

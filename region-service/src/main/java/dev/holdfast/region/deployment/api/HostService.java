@@ -56,7 +56,7 @@ final class HostService {
                         "Host " + id + " does not exist; GET /api/v1/hosts lists all hosts."));
     }
 
-    ResponseEntity<?> declare(StateChange change, Preconditions preconditions, HostId id, HostDeclaration declared) {
+    ResponseEntity<?> declare(StateChange change, Preconditions preconditions, HostId id, HostSpec declared) {
         Optional<Host> existing = change.resource(RegionResources.HOST, id);
         preconditions.require("host " + id, existing.map(Host::version));
         Violations violations = documents.validate(declared);
@@ -78,7 +78,7 @@ final class HostService {
     }
 
     private Host saveAndJournal(StateChange change, Optional<Host> before, Host after) {
-        Map<String, Object> changes = documents.diff(before.map(HostDeclaration::of), HostDeclaration.of(after));
+        Map<String, Object> changes = documents.diff(before.map(HostSpec::of), HostSpec.of(after));
         String message = before.isEmpty()
                 ? "Host " + after.id() + " was created"
                 : "Host " + after.id() + " was updated: " + DocumentDiff.describe(changes);

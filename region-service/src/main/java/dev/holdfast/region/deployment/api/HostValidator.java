@@ -20,7 +20,7 @@ public final class HostValidator {
     /** Validates a declaration against its region, the stored host and the instances on that host. */
     public static void check(
             HostId id,
-            HostDeclaration declared,
+            HostSpec declared,
             Optional<Region> region,
             Optional<Host> existing,
             List<Instance> instances,
@@ -46,7 +46,7 @@ public final class HostValidator {
                                 + " instances; set its capacity to 0 and redeploy them first"));
     }
 
-    private static boolean hasMoved(Host host, HostDeclaration declared) {
+    private static boolean hasMoved(Host host, HostSpec declared) {
         return !host.region().equals(declared.region())
                 || !host.address()
                         .equals(declared.address().orElse(declared.agent().host()));

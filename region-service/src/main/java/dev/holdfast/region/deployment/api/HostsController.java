@@ -75,7 +75,7 @@ class HostsController {
             description = "To empty a host, set its capacity to 0 and deploy its applications again.")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostDeclaration.class)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostSpec.class)))
     @ApiResponse(
             responseCode = "200",
             description = "The updated host",
@@ -84,7 +84,7 @@ class HostsController {
             responseCode = "201",
             description = "The new host",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
-    ResponseEntity<?> declare(@PathVariable HostId id, @RequestBody HostDeclaration declaration, WriteRequest request) {
+    ResponseEntity<?> declare(@PathVariable HostId id, @RequestBody HostSpec declaration, WriteRequest request) {
         return writes.execute(
                 request,
                 Optional.of(declaration),

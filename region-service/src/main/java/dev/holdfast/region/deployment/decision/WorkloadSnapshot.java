@@ -8,7 +8,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
@@ -98,7 +98,7 @@ public record WorkloadSnapshot(
         /** Returns whether the Kubernetes autoscaler controls the replica count; never during a rollout. */
         public boolean isAutoscaledByKubernetes(PodSet pods) {
             Rollout rollout = newest.regions().get(pods.region());
-            ApplicationSettings.RegionSettings regional =
+            ApplicationSpec.RegionSettings regional =
                     application.settings().regions().get(pods.region());
             return rollout != null
                     && rollout.hasEnded()

@@ -1,7 +1,7 @@
 package dev.holdfast.region.deployment.kubernetes;
 
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public record DesiredPods(PodSet pods, Optional<Spec> spec) {
      */
     public record Spec(
             Release release,
-            ApplicationSettings application,
+            ApplicationSpec application,
             ClusterSettings cluster,
             Optional<Integer> autoscalerMinReplicas) {}
 }

@@ -3,7 +3,7 @@ package dev.holdfast.region.deployment.kubernetes;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.postgres.Digest;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Resources;
@@ -336,7 +336,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         }
 
         private Optional<HasMetadata> buildAutoscaler(Deployment deployment) {
-            ApplicationSettings.RegionSettings regional =
+            ApplicationSpec.RegionSettings regional =
                     spec.application().regions().get(pods.region());
             if (spec.autoscalerMinReplicas().isEmpty() || regional == null) {
                 return Optional.empty();

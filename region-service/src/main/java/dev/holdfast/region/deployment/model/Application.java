@@ -13,10 +13,10 @@ import java.util.Optional;
  * @param paused why its instances and pods are left as they are; set by the import of a control-plane snapshot
  * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
-public record Application(ClusterId cluster, ApplicationSettings settings, Optional<String> paused, Revision version) {
+public record Application(ClusterId cluster, ApplicationSpec settings, Optional<String> paused, Revision version) {
 
     /** Creates an application that is not paused. */
-    public Application(ClusterId cluster, ApplicationSettings settings, Revision version) {
+    public Application(ClusterId cluster, ApplicationSpec settings, Revision version) {
         this(cluster, settings, Optional.empty(), version);
     }
 

@@ -7,7 +7,7 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.deployment.decision.ScalingDecider;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Scale;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.store.RegionResources;
@@ -50,7 +50,7 @@ public final class EvacuationReadiness {
     private static boolean isUnready(
             Application application, ClusterSnapshot cluster, Evacuation evacuation, StateView view) {
         List<Scale> scales = Workloads.scalesOf(view, application.cluster());
-        ApplicationSettings desired = application.settings().withScales(scales);
+        ApplicationSpec desired = application.settings().withScales(scales);
         Instant settled = view.now().minus(SCALING_SETTLE_TIME);
         return desired.regions().entrySet().stream()
                 .filter(regional -> isTrafficTarget(regional.getKey(), cluster, evacuation))

@@ -15,7 +15,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.deployment.model.Application;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -149,7 +149,7 @@ class WorkloadApiTest extends ApiTest {
         assertThat(stored.settings().toString()).doesNotContain("hunter");
         assertThat(stored.settings().regions().values())
                 .singleElement()
-                .extracting(ApplicationSettings.RegionSettings::environment)
+                .extracting(ApplicationSpec.RegionSettings::environment)
                 .isEqualTo(Map.of("TOKEN", "hunter2"));
     }
 

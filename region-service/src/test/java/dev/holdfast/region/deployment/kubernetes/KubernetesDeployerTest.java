@@ -7,7 +7,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.region.deployment.decision.ObservedPods;
-import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Container;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
@@ -102,10 +102,8 @@ class KubernetesDeployerTest {
         Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
         return new DesiredPods.Spec(
                 new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container), Optional.empty()),
-                new ApplicationSettings(
-                        Map.of(
-                                EU,
-                                new ApplicationSettings.RegionSettings(3, Map.of(), Optional.empty(), Resources.NONE)),
+                new ApplicationSpec(
+                        Map.of(EU, new ApplicationSpec.RegionSettings(3, Map.of(), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,
                         Duration.ofSeconds(5)),
                 ClusterSettings.DEFAULT,

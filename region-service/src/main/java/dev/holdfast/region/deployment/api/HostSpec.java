@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param firstPort the first of {@code capacity} ports that are assigned to instances; default 20000
  * @param capacity the maximum number of instances; default 10; 0 prevents new instances
  */
-public record HostDeclaration(
+public record HostSpec(
         Optional<HostId> id,
         @NotNull RegionId region,
         @NotNull ZoneId zone,
@@ -31,13 +31,13 @@ public record HostDeclaration(
         @Min(1) @Max(65_535) Integer firstPort,
         @Min(0) @Max(1000) Integer capacity) {
 
-    public HostDeclaration {
+    public HostSpec {
         firstPort = requireNonNullElse(firstPort, 20_000);
         capacity = requireNonNullElse(capacity, 10);
     }
 
-    public static HostDeclaration of(Host host) {
-        return new HostDeclaration(
+    public static HostSpec of(Host host) {
+        return new HostSpec(
                 Optional.of(host.id()),
                 host.region(),
                 host.zone(),

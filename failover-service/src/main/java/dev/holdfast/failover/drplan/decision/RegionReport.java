@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param evacuation the ID of the evacuation in progress
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record RegionStatus(Optional<String> failure, Impact impact, Optional<String> evacuation) {
+public record RegionReport(Optional<String> failure, Impact impact, Optional<String> evacuation) {
 
     /**
      * The load on the other regions without this one.

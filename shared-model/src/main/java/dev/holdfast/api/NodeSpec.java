@@ -31,7 +31,7 @@ import java.util.Optional;
  * @param spare in an N+1 cluster, whether the node receives traffic only when needed; default false
  * @param tier a higher tier receives traffic only if lower tiers have too few available nodes; default 0
  */
-public record NodeDeclaration(
+public record NodeSpec(
         Optional<NodeId> id,
         Optional<ClusterId> cluster,
         @NotNull RegionId region,
@@ -46,7 +46,7 @@ public record NodeDeclaration(
         Boolean spare,
         @Min(0) @Max(FailoverTraits.MAX_TIER) Integer tier) {
 
-    public NodeDeclaration {
+    public NodeSpec {
         weight = requireNonNullElse(weight, Node.DEFAULT_WEIGHT);
         labels = requireNonNullElse(labels, Map.of());
         priority = requireNonNullElse(priority, FailoverTraits.DEFAULT_PRIORITY);

@@ -26,20 +26,20 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param masterSwitch the controls can change only while this switch is ON; default: no switch
  * @param waitPeriod the minimum time between changes to the controls; default 0s
  */
-public record SafetyRuleDeclaration(
+public record SafetyRuleSpec(
         Optional<SafetyRuleId> id,
         @NotEmpty @Size(max = 100) List<@NotNull RoutingControlId> controls,
         Optional<@Min(1) Integer> atLeast,
         Optional<ControlState> masterSwitch,
         @DurationMin(millis = 0) @DurationMax(days = 7) Duration waitPeriod) {
 
-    public SafetyRuleDeclaration {
+    public SafetyRuleSpec {
         controls = requireNonNullElse(controls, List.of());
         waitPeriod = requireNonNullElse(waitPeriod, Duration.ZERO);
     }
 
-    public static SafetyRuleDeclaration of(SafetyRule rule) {
-        return new SafetyRuleDeclaration(
+    public static SafetyRuleSpec of(SafetyRule rule) {
+        return new SafetyRuleSpec(
                 Optional.of(rule.id()), rule.controls(), rule.atLeast(), rule.masterSwitch(), rule.waitPeriod());
     }
 }

@@ -17,7 +17,7 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /** The steps that recover from a disaster, and the objectives that they must meet. */
-public record DrPlanDeclaration(
+public record DrPlanSpec(
         Optional<@Size(max = 1000) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 description,
         @NotNull @Valid Objectives objectives,
@@ -46,7 +46,7 @@ public record DrPlanDeclaration(
         }
     }
 
-    public DrPlanDeclaration {
+    public DrPlanSpec {
         drills = requireNonNullElse(drills, DrillSettings.DEFAULT);
     }
 
@@ -63,14 +63,14 @@ public record DrPlanDeclaration(
     }
 
     /** Returns a copy in which {@code secrets} has replaced the authorization of each HTTP step that has one. */
-    public DrPlanDeclaration withSecrets(Function<DrStep, String> secrets) {
+    public DrPlanSpec withSecrets(Function<DrStep, String> secrets) {
         List<DrStep> replaced = steps.stream()
                 .map(step -> step.secret().isPresent() ? step.withSecret(secrets.apply(step)) : step)
                 .toList();
-        return new DrPlanDeclaration(description, objectives, replaced, drills);
+        return new DrPlanSpec(description, objectives, replaced, drills);
     }
 
-    public DrPlanDeclaration withMaskedSecrets() {
+    public DrPlanSpec withMaskedSecrets() {
         return withSecrets(_ -> RestartHook.MASKED);
     }
 }

@@ -18,13 +18,13 @@ import java.util.Optional;
  * @param displayName a human-readable name; default: the ID
  * @param zones the failure domains within the region; at least one
  */
-public record RegionDeclaration(
+public record RegionSpec(
         Optional<RegionId> id,
         Optional<@Size(max = 200) String> displayName,
         @NotEmpty @Size(max = 100) List<@NotNull ZoneId> zones,
         @Size(max = 64) Map<@Size(max = 63) String, @NotNull @Size(max = 253) String> labels) {
 
-    public RegionDeclaration {
+    public RegionSpec {
         zones = requireNonNullElse(zones, List.of());
         labels = requireNonNullElse(labels, Map.of());
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param detail a human-readable reason for the state, if there is one
  * @param observation empty if the server did not respond
  */
-public record NodeStatus(
+public record ServerStatus(
         long startedAt,
         long observedAt,
         PostgresState state,
@@ -21,8 +21,8 @@ public record NodeStatus(
         Optional<ServerObservation> observation,
         StandbyReplies replies) {
 
-    static NodeStatus unknown(long observedAt) {
-        return new NodeStatus(
+    static ServerStatus unknown(long observedAt) {
+        return new ServerStatus(
                 observedAt, observedAt, PostgresState.STOPPED, Optional.empty(), Optional.empty(), StandbyReplies.NONE);
     }
 }

@@ -28,7 +28,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param rollout how a deployment proceeds through the regions
  * @param stopTimeout the grace period before a stopping instance is killed; default 30 s
  */
-public record ApplicationSettings(
+public record ApplicationSpec(
         @NotEmpty @Size(max = 100) Map<RegionId, @NotNull @Valid RegionSettings> regions,
         @Valid RolloutPlan rollout,
 
@@ -67,7 +67,7 @@ public record ApplicationSettings(
         }
     }
 
-    public ApplicationSettings {
+    public ApplicationSpec {
         regions = requireNonNullElse(regions, Map.of());
         rollout = requireNonNullElse(rollout, RolloutPlan.DEFAULT);
         stopTimeout = requireNonNullElse(stopTimeout, Duration.ofSeconds(30));
@@ -96,18 +96,18 @@ public record ApplicationSettings(
     }
 
     /** Returns a copy with the instance counts of {@code scales} in regions that use autoscaling. */
-    public ApplicationSettings withScales(List<Scale> scales) {
+    public ApplicationSpec withScales(List<Scale> scales) {
         Map<RegionId, RegionSettings> scaled = new HashMap<>(regions);
         scales.forEach(scale -> scaled.computeIfPresent(
                 scale.region(),
                 (_, regional) -> regional.scaling()
                         .map(scaling -> regional.withNodes(scaling.clamp(scale.nodes())))
                         .orElse(regional)));
-        return new ApplicationSettings(scaled, rollout, stopTimeout);
+        return new ApplicationSpec(scaled, rollout, stopTimeout);
     }
 
     /** Returns a copy with this instance count in the region, or with this minimum if the region is autoscaled. */
-    public ApplicationSettings withMinimumNodes(RegionId region, int count) {
+    public ApplicationSpec withMinimumNodes(RegionId region, int count) {
         Map<RegionId, RegionSettings> scaled = new HashMap<>(regions);
         scaled.computeIfPresent(
                 region,
@@ -116,11 +116,11 @@ public record ApplicationSettings(
                         regional.environment(),
                         regional.scaling().map(scaling -> scaling.withMin(count)),
                         regional.resources()));
-        return new ApplicationSettings(scaled, rollout, stopTimeout);
+        return new ApplicationSpec(scaled, rollout, stopTimeout);
     }
 
     /** Returns a copy in which {@code replacement} has replaced the environment of each region. */
-    public ApplicationSettings withEnvironments(
+    public ApplicationSpec withEnvironments(
             BiFunction<RegionId, Map<String, String>, Map<String, String>> replacement) {
         Map<RegionId, RegionSettings> replaced = new LinkedHashMap<>(regions);
         replaced.replaceAll((region, regional) -> new RegionSettings(
@@ -128,11 +128,11 @@ public record ApplicationSettings(
                 replacement.apply(region, regional.environment()),
                 regional.scaling(),
                 regional.resources()));
-        return new ApplicationSettings(replaced, rollout, stopTimeout);
+        return new ApplicationSpec(replaced, rollout, stopTimeout);
     }
 
     /** Returns a copy in which the values of the environment are masked. */
-    public ApplicationSettings withMaskedSecrets() {
+    public ApplicationSpec withMaskedSecrets() {
         return withEnvironments((_, environment) -> SecretValues.mask(environment));
     }
 }
