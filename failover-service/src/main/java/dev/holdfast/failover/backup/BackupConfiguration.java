@@ -2,19 +2,18 @@ package dev.holdfast.failover.backup;
 
 import dev.holdfast.api.backup.BackupAgentApi;
 import dev.holdfast.failover.job.JobClient;
-import dev.holdfast.failover.job.StepCalls;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.operation.OperationScheduler;
 import dev.holdfast.platform.operation.OperationTypes;
+import dev.holdfast.platform.operation.polling.StepCalls;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.write.WriteExecutor;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -48,11 +47,6 @@ class BackupConfiguration {
     @Bean
     BackupQueries backupQueries(ClusterStateStore store, JobClient jobs) {
         return new BackupQueries(store, jobs);
-    }
-
-    @Bean
-    OperationStarter operationStarter(WriteExecutor writes) {
-        return new OperationStarter(writes, UUID::randomUUID);
     }
 
     @Bean

@@ -14,6 +14,7 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.operation.polling.PolledStep;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationStep;

@@ -1,4 +1,4 @@
-/** Operation steps that poll node agents, such as those that run backup jobs. */
+/** The client for the jobs of node agents, such as backups and restores. */
 @NullMarked
 package dev.holdfast.failover.job;
 

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
@@ -22,6 +21,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationState;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -70,7 +70,7 @@ public record PrimaryDecisionInput(
                 true,
                 view.activeOperations().stream()
                         .filter(operation -> operation.holdsAny(
-                                OperationSpec.locks(cluster.cluster().id())))
+                                OperationDefinition.nodeLocks(cluster.cluster().id())))
                         .map(operation -> new FailoverSnapshot.ActiveOperation(
                                 operation.id().toString(),
                                 operation.type(),

@@ -3,12 +3,12 @@ package dev.holdfast.failover.restore;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.backup.BackupOperations;
-import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -63,7 +63,7 @@ final class RestoreApproval {
         ClusterSnapshot cluster = FailoverCommands.requirePostgresCluster(view, id);
         RestoreParameters parameters = BackupOperations.parameters(restore, RestoreParameters.class);
         RestoreOperations.checkConfirmation(id, confirm, parameters.inPlace());
-        Operations.requireUnlocked(view, OperationSpec.locks(id));
+        Operations.requireUnlocked(view, OperationDefinition.nodeLocks(id));
         if (cluster.nodes().stream()
                 .noneMatch(node -> node.id().equals(parameters.node())
                         && node.adminState() == AdminState.ENABLED

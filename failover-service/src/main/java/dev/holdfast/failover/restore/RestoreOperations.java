@@ -4,7 +4,6 @@ import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.backup.BackupOperations;
-import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -110,7 +109,7 @@ public final class RestoreOperations {
 
     /** A restore that may not cut over yet excludes only other restores, so switchovers and maintenance continue. */
     static List<String> locks(ClusterId cluster, boolean mayCutOver) {
-        List<String> locks = new ArrayList<>(mayCutOver ? OperationSpec.locks(cluster) : List.of());
+        List<String> locks = new ArrayList<>(mayCutOver ? OperationDefinition.nodeLocks(cluster) : List.of());
         locks.add("restores/" + cluster);
         return locks;
     }

@@ -2,12 +2,12 @@ package dev.holdfast.failover.restore;
 
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.failover.job.JobClient;
-import dev.holdfast.failover.maintenance.api.OperationView;
 import dev.holdfast.model.backup.Backup;
 import dev.holdfast.model.backup.RecoveryPlan;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.api.OperationView;
 import java.time.Instant;
 import java.util.Optional;
 

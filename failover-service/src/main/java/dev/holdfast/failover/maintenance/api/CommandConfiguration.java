@@ -1,19 +1,15 @@
 package dev.holdfast.failover.maintenance.api;
 
-import dev.holdfast.platform.store.operation.OperationId;
-import io.swagger.v3.oas.models.media.StringSchema;
+import dev.holdfast.platform.operation.api.OperationApiConfiguration;
 import java.util.UUID;
-import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
-/** Configures the beans of the operations API. */
+/** Configures the API that starts node operations, and that of operations in general. */
 @Configuration(proxyBeanMethods = false)
+@Import(OperationApiConfiguration.class)
 class CommandConfiguration {
-
-    static {
-        SpringDocUtils.getConfig().replaceWithSchema(OperationId.class, new StringSchema().format("uuid"));
-    }
 
     @Bean
     OperationCommands operationCommands() {

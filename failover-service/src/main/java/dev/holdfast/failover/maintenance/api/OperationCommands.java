@@ -54,7 +54,7 @@ public final class OperationCommands {
         ClusterSnapshot snapshot = change.clusterSnapshot(cluster)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
-        List<String> locks = OperationSpec.locks(cluster);
+        List<String> locks = OperationDefinition.nodeLocks(cluster);
         // Checked before planning, because another operation is the likely reason why a plan is rejected.
         Operations.requireUnlocked(change, locks);
         return switch (OperationPlan.of(spec, snapshot)) {

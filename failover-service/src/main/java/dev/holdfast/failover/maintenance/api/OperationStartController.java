@@ -7,6 +7,8 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.api.OperationStarter;
+import dev.holdfast.platform.operation.api.OperationView;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.SafetyOverride;
@@ -194,7 +196,7 @@ class OperationStartController {
             var operation = commands.start(change, target.apply(change), spec, caller);
             return write.dryRun()
                     ? ResponseEntity.ok(OperationPlanView.of(operation))
-                    : OperationsController.acceptedResponse(OperationView.of(operation));
+                    : OperationStarter.accepted(OperationView.of(operation));
         });
     }
 }

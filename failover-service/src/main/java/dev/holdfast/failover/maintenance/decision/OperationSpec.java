@@ -1,6 +1,5 @@
 package dev.holdfast.failover.maintenance.decision;
 
-import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
@@ -14,11 +13,6 @@ import java.util.Set;
  * @param node the target node; empty for the whole cluster
  */
 public record OperationSpec(OperationType type, Optional<NodeId> node, OperationParameters parameters) {
-
-    /** Returns the lock of operations that change the cluster's nodes. It also excludes switchovers by operators. */
-    public static List<String> locks(ClusterId cluster) {
-        return List.of("nodes/" + cluster);
-    }
 
     /** Returns the nodes that the operation changes, in order. */
     List<Node> targetNodes(ClusterSnapshot snapshot) {

@@ -2,6 +2,7 @@ package dev.holdfast.platform.operation;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.OperationSubject;
 import java.util.ArrayList;
@@ -66,5 +67,10 @@ public record OperationDefinition(
 
     private static ProblemException invalid(String message) {
         return ProblemException.ofField(ProblemCode.VALIDATION_FAILED, "steps", message);
+    }
+
+    /** Returns the lock of operations that change the cluster's nodes. It also excludes switchovers by operators. */
+    public static List<String> nodeLocks(ClusterId cluster) {
+        return List.of("nodes/" + cluster);
     }
 }

@@ -1,10 +1,9 @@
-package dev.holdfast.failover.maintenance.api;
+package dev.holdfast.platform.operation.api;
 
 import dev.holdfast.api.Page;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.failover.maintenance.decision.StepKind;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -23,7 +22,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import java.net.URI;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +95,7 @@ class OperationsController {
         if (confirmed.node().isPresent() && confirmed.step().isPresent()) {
             throw ProblemException.ofField(ProblemCode.VALIDATION_FAILED, "step", "must not be set together with node");
         }
-        Optional<String> step = confirmed.node().map(StepKind.RESTART::stepId).or(confirmed::step);
+        Optional<String> step = confirmed.node().map(node -> "restart/" + node).or(confirmed::step);
         String caller = Caller.current().name();
         return apply(request, confirmed, id, change -> Operations.confirm(change, id, step, caller));
     }
@@ -113,14 +111,7 @@ class OperationsController {
                             "operation " + id,
                             Optional.of(Operations.require(change, id).version()));
             OperationView view = OperationView.of(command.apply(change));
-            return request.dryRun() ? ResponseEntity.ok(view) : acceptedResponse(view);
+            return request.dryRun() ? ResponseEntity.ok(view) : OperationStarter.accepted(view);
         });
-    }
-
-    static ResponseEntity<OperationView> acceptedResponse(OperationView operation) {
-        return ResponseEntity.accepted()
-                .location(URI.create("/api/v1/operations/" + operation.id()))
-                .eTag(VersionTag.of(operation.version()))
-                .body(operation);
     }
 }

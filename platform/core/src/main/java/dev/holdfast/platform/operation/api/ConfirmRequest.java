@@ -1,4 +1,4 @@
-package dev.holdfast.failover.maintenance.api;
+package dev.holdfast.platform.operation.api;
 
 import dev.holdfast.model.id.NodeId;
 import jakarta.validation.constraints.Size;

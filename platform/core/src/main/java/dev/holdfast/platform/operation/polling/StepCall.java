@@ -1,4 +1,4 @@
-package dev.holdfast.failover.job;
+package dev.holdfast.platform.operation.polling;
 
 import dev.holdfast.platform.operation.StepResult;
 import java.util.Optional;

@@ -1,7 +1,7 @@
-package dev.holdfast.failover.backup;
+package dev.holdfast.platform.operation.api;
 
+import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.failover.maintenance.api.OperationView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.operation.OperationDefinition;
@@ -58,6 +58,14 @@ public final class OperationStarter {
                             .location(URI.create(path + operation.id()))
                             .body(presenter.apply(operation));
         });
+    }
+
+    /** Returns the response 202 with the operation, its location and its version. */
+    public static ResponseEntity<OperationView> accepted(OperationView operation) {
+        return ResponseEntity.accepted()
+                .location(URI.create("/api/v1/operations/" + operation.id()))
+                .eTag(VersionTag.of(operation.version()))
+                .body(operation);
     }
 
     /**
