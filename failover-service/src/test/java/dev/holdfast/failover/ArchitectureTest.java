@@ -70,7 +70,10 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("dev.holdfast.failover..")
             .and()
-            .resideOutsideOfPackage("dev.holdfast.failover.promotion")
+            .resideOutsideOfPackages(
+                    "dev.holdfast.failover.promotion",
+                    "dev.holdfast.failover.promotion.safety",
+                    "dev.holdfast.failover.promotion.reconfiguration")
             .should()
             .accessTargetWhere(accessTo(PrimaryRecord.class, "<init>|initial|transitionTo|with.*"))
             .orShould()

@@ -7,6 +7,7 @@ import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.OperatorRequest.BeginCutover;
 import dev.holdfast.failover.promotion.model.OperatorRequest.CompleteCutover;
 import dev.holdfast.failover.promotion.model.OperatorRequest.Cutover;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
@@ -57,7 +58,7 @@ public final class CutoverPlanner {
     private static Optional<Rejection> beginRejection(FailoverConditions conditions, BeginCutover request) {
         PrimaryRecord record = conditions.record();
         if (record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING) {
-            return OperatorRequestValidator.inProgressRejection(conditions);
+            return conditions.inProgressRejection();
         }
         for (Member member : conditions.snapshot().members()) {
             Optional<NodeObservation> report = conditions.latestReport(member.id());

@@ -3,10 +3,25 @@ package dev.holdfast.failover.promotion;
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
-import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.SiteLoss;
 import dev.holdfast.failover.promotion.model.StorePlacement;
+import dev.holdfast.failover.promotion.readiness.ObserverPlacement;
+import dev.holdfast.failover.promotion.readiness.ReadinessAssessment;
+import dev.holdfast.failover.promotion.readiness.SiteLossAssessment;
+import dev.holdfast.failover.promotion.reconfiguration.DataLossTracker;
+import dev.holdfast.failover.promotion.reconfiguration.DriftTracker;
+import dev.holdfast.failover.promotion.reconfiguration.NodeMaintenancePlanner;
+import dev.holdfast.failover.promotion.reconfiguration.ParameterRollout;
+import dev.holdfast.failover.promotion.reconfiguration.SyncQuorumPlanner;
+import dev.holdfast.failover.promotion.safety.CandidateSelector;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
+import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
+import dev.holdfast.failover.promotion.safety.PrimaryDowntime;
+import dev.holdfast.failover.promotion.safety.PrimaryLeasePolicy;
+import dev.holdfast.failover.promotion.safety.RollbackCheck;
+import dev.holdfast.failover.promotion.safety.SlotTracker;
+import dev.holdfast.failover.promotion.safety.StandbyCatchUp;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -26,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -60,8 +74,10 @@ public final class FailoverDecider {
         Optional<Rejection> rejected = snapshot.request()
                 .flatMap(request ->
                         OperatorRequestValidator.rejection(new FailoverConditions(snapshot, rules), request));
-        rejected.ifPresent(rejection ->
-                events.add(new FailoverEvent(EventType.FAILOVER_REJECTED, rejection.toString(), evidence(snapshot))));
+        rejected.ifPresent(rejection -> events.add(new FailoverEvent(
+                EventType.FAILOVER_REJECTED,
+                rejection.toString(),
+                new FailoverConditions(snapshot, rules).evidence())));
         if (rejected.isPresent()) {
             conditions = conditions.withoutRequest();
         }
@@ -69,7 +85,7 @@ public final class FailoverDecider {
             events.add(new FailoverEvent(
                     EventType.FAILOVERS_ACKNOWLEDGED,
                     acknowledged.operator() + " acknowledged the recent failovers",
-                    evidence(snapshot)));
+                    new FailoverConditions(snapshot, rules).evidence()));
             conditions = conditions.with(conditions
                     .record()
                     .withFailovers(List.of())
@@ -192,7 +208,7 @@ public final class FailoverDecider {
                 EventType.DURABILITY_DEGRADED,
                 conditions.primary() + " acknowledges commits without a standby until one has caught up, because "
                         + cause,
-                evidence(conditions.snapshot()));
+                conditions.evidence());
     }
 
     /** Reports that the guarantee has stopped or started to cover the loss of the primary's failure domain. */
@@ -206,7 +222,7 @@ public final class FailoverDecider {
                                 ? after.primary() + " acknowledges commits within " + site
                                         + " until a standby outside it has caught up"
                                 : "Every acknowledged write is also on a standby outside " + site,
-                        evidence(after.snapshot())));
+                        after.evidence()));
     }
 
     private static Optional<FailoverTransition> nextTransition(FailoverConditions conditions) {
@@ -289,7 +305,7 @@ public final class FailoverDecider {
                                 .isEmpty();
                 if (reasonChanged) {
                     events.add(new FailoverEvent(
-                            EventType.FAILOVER_BLOCKED, now.get().toString(), evidence(conditions.snapshot())));
+                            EventType.FAILOVER_BLOCKED, now.get().toString(), conditions.evidence()));
                     record = record.transitionTo(FailoverPhase.BLOCKED, record.since(), now);
                 }
             }
@@ -308,7 +324,7 @@ public final class FailoverDecider {
                                     + (settings.potentialStandbys().isEmpty()
                                             ? ""
                                             : ", potential standbys " + new TreeSet<>(settings.potentialStandbys())),
-                            evidence(conditions.snapshot())));
+                            conditions.evidence()));
                 }
                 record = NodeMaintenancePlanner.completeRestarts(
                         conditions, withoutReinitializedNodes(conditions, record.with(settings), events), events);
@@ -346,11 +362,11 @@ public final class FailoverDecider {
                         ? new FailoverEvent(
                                 EventType.PRIMARY_STOPPED,
                                 "PostgreSQL is not running on " + conditions.primary() + "; restarting it in place",
-                                evidence(conditions.snapshot()))
+                                conditions.evidence())
                         : new FailoverEvent(
                                 EventType.PRIMARY_RESTARTED,
                                 "PostgreSQL is running again on " + conditions.primary(),
-                                evidence(conditions.snapshot())));
+                                conditions.evidence()));
         return record.with(record.primaryState().withDownSince(since));
     }
 
@@ -366,9 +382,7 @@ public final class FailoverDecider {
                             .isPresent();
             if (cloned) {
                 events.add(new FailoverEvent(
-                        EventType.NODE_CLONED,
-                        "Reinitialized " + node + " from the primary",
-                        evidence(conditions.snapshot())));
+                        EventType.NODE_CLONED, "Reinitialized " + node + " from the primary", conditions.evidence()));
             }
             return cloned;
         });
@@ -383,7 +397,7 @@ public final class FailoverDecider {
                             + (next.acquired() ? " accepts writes" : " will accept writes")
                             + " only under a lease of at most " + next.maxDuration())
                     .orElse(record.primaryState().primary() + " no longer needs a lease");
-            events.add(new FailoverEvent(EventType.REPLICATION_CHANGED, message, evidence(conditions.snapshot())));
+            events.add(new FailoverEvent(EventType.REPLICATION_CHANGED, message, conditions.evidence()));
         }
         return record.with(record.primaryState().withLease(lease));
     }
@@ -401,14 +415,14 @@ public final class FailoverDecider {
         events.add(new FailoverEvent(
                 EventType.REPLICATION_CHANGED,
                 "The last lease of " + record.primaryState().primary() + " expires no later than " + end.get(),
-                evidence(conditions.snapshot())));
+                conditions.evidence()));
         return record.with(record.primaryState()
                 .withLease(Optional.of(new PrimaryState.Lease(lease.maxDuration(), lease.acquired(), end))));
     }
 
     private static FailoverEvent transitionEvent(
             FailoverConditions before, FailoverConditions after, FailoverTransition transition) {
-        Map<String, String> evidence = evidence(after.snapshot());
+        Map<String, String> evidence = after.evidence();
         if (before.snapshot().request().orElse(null) instanceof OperatorRequest.Cutover cutover) {
             evidence.put("operation", cutover.restore());
             return new FailoverEvent(
@@ -465,28 +479,5 @@ public final class FailoverDecider {
         return lag.isPresent()
                 ? lag.getAsLong() + " bytes of WAL up to the former primary's last known LSN, and any later writes"
                 : "unknown";
-    }
-
-    static Map<String, String> evidence(FailoverSnapshot snapshot) {
-        PrimaryRecord record = snapshot.record();
-        Map<String, String> evidence = new TreeMap<>();
-        evidence.put("epoch", Long.toString(record.fencingToken().epoch()));
-        evidence.put("primary", record.primaryState().primary().value());
-        evidence.put("verdict", snapshot.verdict().name());
-        evidence.put("guaranteed", record.primaryState().guaranteed().toString());
-        record.activeFailover().ifPresent(failover -> {
-            evidence.put("kind", failover.kind().name());
-            evidence.put("operation", failover.kind() + ", " + failover.cause());
-            failover.allowDataLoss().ifPresent(reason -> evidence.put("allowDataLoss", reason));
-        });
-        snapshot.reports()
-                .forEach((node, report) -> evidence.put(
-                        "node." + node,
-                        report.postgres() + " " + report.role() + " at " + report.position()
-                                + (report.role() == Role.STANDBY && report.isDetached() ? ", detached" : "")
-                                + ", epoch "
-                                + report.acceptedToken().epoch() + ", "
-                                + report.age().toMillis() + " ms ago"));
-        return evidence;
     }
 }

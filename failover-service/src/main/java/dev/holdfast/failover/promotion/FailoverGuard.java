@@ -1,6 +1,8 @@
 package dev.holdfast.failover.promotion;
 
 import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.safety.CandidateSelector;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,11 @@ import dev.holdfast.failover.promotion.model.OperatorRequest.AcknowledgeFlapping
 import dev.holdfast.failover.promotion.model.OperatorRequest.Cancel;
 import dev.holdfast.failover.promotion.model.OperatorRequest.Failover;
 import dev.holdfast.failover.promotion.model.OperatorRequest.Switchover;
+import dev.holdfast.failover.promotion.reconfiguration.NodeMaintenancePlanner;
+import dev.holdfast.failover.promotion.reconfiguration.SyncQuorumPlanner;
+import dev.holdfast.failover.promotion.safety.CandidateSelector;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
+import dev.holdfast.failover.promotion.safety.SlotTracker;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
@@ -68,7 +73,7 @@ final class OperatorRequestValidator {
 
     private static Optional<Rejection> failoverRejection(FailoverConditions conditions, Failover request) {
         if (conditions.isOperationRunning()) {
-            return inProgressRejection(conditions);
+            return conditions.inProgressRejection();
         }
         if (request.allowDataLoss()) {
             return request.reason().isBlank()
@@ -83,7 +88,7 @@ final class OperatorRequestValidator {
 
     private static Optional<Rejection> switchoverRejection(FailoverConditions conditions, Switchover request) {
         if (conditions.isOperationRunning()) {
-            return inProgressRejection(conditions);
+            return conditions.inProgressRejection();
         }
         Optional<Rejection> conflict = conflictingOperationRejection(conditions, request)
                 .or(() -> endedOperationRejection(conditions, request));
@@ -174,19 +179,6 @@ final class OperatorRequestValidator {
                 : rejection(
                         Rejection.Code.NO_CANDIDATE,
                         node + " is not eligible for promotion: it is tagged nofailover or out of service");
-    }
-
-    static Optional<Rejection> inProgressRejection(FailoverConditions conditions) {
-        return rejection(
-                Rejection.Code.OPERATION_IN_PROGRESS,
-                "only one operation can run at a time; the cluster is in phase "
-                        + conditions.record().phase()
-                        + conditions
-                                .record()
-                                .activeFailover()
-                                .map(activeFailover ->
-                                        " (" + activeFailover.kind() + ", " + activeFailover.cause() + ")")
-                                .orElse(""));
     }
 
     private static Optional<Rejection> rejection(Rejection.Code code, String reason) {

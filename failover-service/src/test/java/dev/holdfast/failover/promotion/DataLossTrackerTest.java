@@ -5,6 +5,7 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.reconfiguration.DataLossTracker;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.postgres.DivergedWal;

@@ -10,6 +10,7 @@ import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.failover.promotion.model.NodeObservation.Role;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.safety.CandidateSelector;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;

@@ -1,7 +1,7 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.FailoverSafetyRules;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Instant;
@@ -10,19 +10,19 @@ import java.time.Instant;
 enum BrokenRules {
     DETACHES_ONE_TOO_FEW(new FailoverSafetyRules() {
         @Override
-        protected int requiredDetachCount(SyncQuorum guaranteed) {
+        public int requiredDetachCount(SyncQuorum guaranteed) {
             return Math.max(1, guaranteed.standbysToDetach() - 1);
         }
     }),
     STRENGTHENS_GUARANTEE_BEFORE_POSTGRES(new FailoverSafetyRules() {
         @Override
-        protected SyncQuorum guaranteeDuringChange(SyncQuorum next, SyncQuorum guaranteed) {
+        public SyncQuorum guaranteeDuringChange(SyncQuorum next, SyncQuorum guaranteed) {
             return next;
         }
     }),
     GUARANTEES_UNCONFIRMED_QUORUM(new FailoverSafetyRules() {
         @Override
-        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
+        public boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
             return true;
         }
     }),
@@ -32,7 +32,7 @@ enum BrokenRules {
      */
     GUARANTEES_QUORUM_BEFORE_CATCH_UP(new FailoverSafetyRules() {
         @Override
-        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
+        public boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
             return primary.acceptedToken().step() >= primaryState.desiredSinceStep()
                     && primary.sender()
                             .filter(sender -> sender.effective().equals(primaryState.desired()))
@@ -41,19 +41,19 @@ enum BrokenRules {
     }),
     IGNORES_LEASE(new FailoverSafetyRules() {
         @Override
-        protected boolean isLeaseExpired(Instant end, Instant now) {
+        public boolean isLeaseExpired(Instant end, Instant now) {
             return true;
         }
     }),
     WAITS_HALF_A_LEASE(new FailoverSafetyRules() {
         @Override
-        protected boolean isLeaseExpired(Instant end, Instant now) {
+        public boolean isLeaseExpired(Instant end, Instant now) {
             return !now.plusSeconds(1).isBefore(end);
         }
     }),
     TRUSTS_TIMELINE_IDS(new FailoverSafetyRules() {
         @Override
-        protected boolean reinitializesAmbiguousTimelines() {
+        public boolean reinitializesAmbiguousTimelines() {
             return false;
         }
     });

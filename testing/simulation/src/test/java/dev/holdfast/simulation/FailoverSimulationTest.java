@@ -2,7 +2,7 @@ package dev.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.FailoverSafetyRules;
+import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;

@@ -2,9 +2,9 @@ package dev.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.FailoverSafetyRules;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;

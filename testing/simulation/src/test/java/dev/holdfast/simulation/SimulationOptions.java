@@ -1,6 +1,6 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.FailoverSafetyRules;
+import dev.holdfast.failover.promotion.safety.FailoverSafetyRules;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.replication.FencingToken;
 import java.util.Optional;

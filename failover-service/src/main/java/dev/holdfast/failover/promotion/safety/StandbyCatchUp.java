@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeCommand;
@@ -18,21 +18,20 @@ import java.util.Optional;
  * slots catches up in the same way, so that it can be preferred. Both have already detached
  * from the old primary and do not follow it again in this epoch, so the fencing proof stays valid during the catch-up.
  */
-record StandbyCatchUp(FailoverConditions conditions) {
+public record StandbyCatchUp(FailoverConditions conditions) {
 
     /** Returns the record with the updated catch-up state. */
-    PrimaryRecord advance(List<FailoverEvent> events) {
+    public PrimaryRecord advance(List<FailoverEvent> events) {
         PrimaryRecord record = conditions.record();
         Optional<CatchingUp> next = nextCatchUp();
         if (next.isEmpty() || next.equals(conditions.currentCatchUp())) {
             return record;
         }
-        events.add(new FailoverEvent(
-                EventType.STANDBY_CATCHING_UP, describe(next.get()), FailoverDecider.evidence(conditions.snapshot())));
+        events.add(new FailoverEvent(EventType.STANDBY_CATCHING_UP, describe(next.get()), conditions.evidence()));
         return record.with(record.activeFailover().map(activeFailover -> activeFailover.withCatchingUp(next)));
     }
 
-    static String describe(CatchingUp current) {
+    public static String describe(CatchingUp current) {
         return current.source()
                 .map(source ->
                         current.node() + " is streaming missing WAL from " + source + " up to LSN " + current.end())
@@ -41,7 +40,7 @@ record StandbyCatchUp(FailoverConditions conditions) {
     }
 
     /** Returns the next command for a standby that must detach from the old primary; empty if none is needed. */
-    Optional<NodeCommand> detachOrFollowCommand(NodeId node) {
+    public Optional<NodeCommand> detachOrFollowCommand(NodeId node) {
         Optional<NodeId> source = conditions
                 .currentCatchUp()
                 .filter(current -> current.node().equals(node))

@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -17,12 +17,12 @@ import java.util.Optional;
  * read. A controller that finds a newer epoch in the store therefore knows that the last lease expires at most the
  * maximum duration after that moment, regardless of which controller granted it or how late it arrives.
  */
-final class PrimaryLeasePolicy {
+public final class PrimaryLeasePolicy {
 
     private PrimaryLeasePolicy() {}
 
     /** Returns the lease that the current primary needs, given the declared durability and the guaranteed quorum. */
-    static Optional<Lease> requiredLease(FailoverConditions conditions) {
+    public static Optional<Lease> requiredLease(FailoverConditions conditions) {
         PrimaryState primaryState = conditions.primaryState();
         boolean required = conditions.isDeclaredAsync()
                 || (primaryState.lease().isPresent()
@@ -45,7 +45,7 @@ final class PrimaryLeasePolicy {
     }
 
     /** Returns the lease for a candidate, which is promoted only after its agent has acquired the lease. */
-    static Optional<Lease> candidateLease(FailoverConditions conditions) {
+    public static Optional<Lease> candidateLease(FailoverConditions conditions) {
         return conditions.isDeclaredAsync()
                 ? Optional.of(new Lease(conditions.policy().timing().lease(), true, Optional.empty()))
                 : Optional.empty();
@@ -55,13 +55,13 @@ final class PrimaryLeasePolicy {
      * Clears the expiry time. Once the new epoch is stored, the old leases are no longer renewed, and their expiry can
      * be computed.
      */
-    static PrimaryState inNewEpoch(PrimaryState primaryState) {
+    public static PrimaryState inNewEpoch(PrimaryState primaryState) {
         return primaryState.withLease(
                 primaryState.lease().map(lease -> new Lease(lease.maxDuration(), lease.acquired(), Optional.empty())));
     }
 
     /** Returns when the last lease expires, if {@code before} had the new epoch and no expiry is recorded yet. */
-    static Optional<Instant> latestExpiry(PrimaryRecord before, PrimaryRecord record, Instant now) {
+    public static Optional<Instant> latestExpiry(PrimaryRecord before, PrimaryRecord record, Instant now) {
         boolean isStored = before.phase() == FailoverPhase.FENCING
                 && record.phase() == FailoverPhase.FENCING
                 && before.fencingToken().epoch() == record.fencingToken().epoch();

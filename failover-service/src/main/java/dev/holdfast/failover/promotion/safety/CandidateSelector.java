@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeObservation;
@@ -28,15 +28,15 @@ import java.util.stream.Stream;
  * the target LSN.
  * </ul>
  */
-record CandidateSelector(FailoverConditions conditions) {
+public record CandidateSelector(FailoverConditions conditions) {
 
     /**
      * The bytes of WAL that a switchover candidate may lack before the primary stops. PostgreSQL replays this much in
      * about a second, and caught-up nodes appear no further apart even though they report at different times.
      */
-    static final long MAX_BACKLOG_BYTES = 64L << 20;
+    public static final long MAX_BACKLOG_BYTES = 64L << 20;
 
-    Optional<NodeId> provenCandidate() {
+    public Optional<NodeId> provenCandidate() {
         return rejection().isPresent() ? Optional.empty() : bestSafeCandidate();
     }
 
@@ -44,7 +44,7 @@ record CandidateSelector(FailoverConditions conditions) {
      * Returns the best detached standby regardless of what the others may have, for use only if an operator allows data
      * loss. This includes a standby that followed an unconfirmed primary onto its new timeline.
      */
-    Optional<NodeId> forcedCandidate() {
+    public Optional<NodeId> forcedCandidate() {
         return bestCandidate(contenderPositions().keySet().stream()
                 .filter(conditions::isEligible)
                 .filter(node -> primaryStateFor(node).isOnHistory(walPosition(node)))
@@ -52,14 +52,14 @@ record CandidateSelector(FailoverConditions conditions) {
     }
 
     /** Returns the primary state whose timeline history leads to the candidate. */
-    PrimaryState primaryStateFor(NodeId candidate) {
+    public PrimaryState primaryStateFor(NodeId candidate) {
         NodeObservation.WalEnd wal =
                 conditions.latestReport(candidate).orElseThrow().wal();
         return conditions.primaryState().includingTimeline(wal.position(), wal.forkedAt());
     }
 
     /** Returns why no candidate is proven safe yet. */
-    Optional<Rejection> rejection() {
+    public Optional<Rejection> rejection() {
         List<NodeId> eligible = eligibleUpToDateStandbys();
         if (!eligible.isEmpty()) {
             return lagRejection(eligible).or(this::undetachedStandbyRejection).or(this::slotHolderRejection);
@@ -184,7 +184,7 @@ record CandidateSelector(FailoverConditions conditions) {
     }
 
     /** In async durability, returns why no reachable standby could be promoted after the primary is stopped. */
-    Optional<Rejection> readyStandbysRejection() {
+    public Optional<Rejection> readyStandbysRejection() {
         List<NodeId> accepted = conditions.readyStandbys().stream()
                 .filter(conditions::isEligible)
                 .filter(node -> conditions.primaryState().isOnHistory(walPosition(node)))
@@ -216,7 +216,7 @@ record CandidateSelector(FailoverConditions conditions) {
      * Returns how many bytes the node is behind the highest LSN that the primary or any standby has reported; empty if
      * none has. A restarted agent of the primary knows no LSN until its server runs again.
      */
-    OptionalLong lagBytes(NodeId node) {
+    public OptionalLong lagBytes(NodeId node) {
         Stream<NodeId> standbys =
                 Stream.concat(conditions.detachedPositions().keySet().stream(), conditions.readyStandbys().stream());
         Optional<Lsn> known = Stream.concat(Stream.of(conditions.primary()), standbys)
@@ -352,7 +352,7 @@ record CandidateSelector(FailoverConditions conditions) {
      * standbys come first, then those with the failover slots, then those with little backlog, each in order of
      * preference.
      */
-    List<NodeId> switchoverCandidates() {
+    public List<NodeId> switchoverCandidates() {
         return conditions.readyStandbys().stream()
                 .filter(conditions::isEligible)
                 .filter(node -> conditions
@@ -373,12 +373,12 @@ record CandidateSelector(FailoverConditions conditions) {
     }
 
     /** Returns whether writes would block for long while the node receives and replays the primary's WAL. */
-    boolean isFarBehind(NodeId node) {
+    public boolean isFarBehind(NodeId node) {
         return backlogBytes(node) > MAX_BACKLOG_BYTES;
     }
 
     /** Returns the reported bytes of the primary's WAL that the node has yet to receive or replay. */
-    long backlogBytes(NodeId node) {
+    public long backlogBytes(NodeId node) {
         Optional<Lsn> end = conditions.latestReport(conditions.primary()).flatMap(NodeObservation::lastKnownLsn);
         Optional<Lsn> applied = conditions
                 .latestReport(node)

@@ -1,8 +1,10 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.reconfiguration;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
+import dev.holdfast.failover.promotion.safety.RollbackCheck;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.Drift;
@@ -25,13 +27,13 @@ import java.util.stream.Stream;
  * holds every acknowledged write. A risk outlasts its cause until the quorum has flushed the WAL written in the
  * meantime.
  */
-record DriftTracker(FailoverConditions conditions) {
+public record DriftTracker(FailoverConditions conditions) {
 
     /** Bounds the stored record. The journal has all of them. */
     private static final int MAX_RISKS = 10;
 
     /** Returns the next status, and adds an event for each change that an operator should know about. */
-    DriftStatus nextDriftStatus(List<FailoverEvent> events) {
+    public DriftStatus nextDriftStatus(List<FailoverEvent> events) {
         DriftStatus stored = conditions.record().drift();
         Map<NodeId, Instant> journaled = new HashMap<>();
         List<String> causes = new ArrayList<>();
@@ -79,7 +81,7 @@ record DriftTracker(FailoverConditions conditions) {
     }
 
     /** Returns the stored status, with a further risk if the primary or the detached standbys were rolled back. */
-    DriftStatus statusAtPromotion() {
+    public DriftStatus statusAtPromotion() {
         DriftStatus stored = conditions.record().drift();
         List<String> causes = Stream.concat(
                         conditions.rollback().map(DriftStatus.Rollback::describe).stream(),
@@ -120,7 +122,7 @@ record DriftTracker(FailoverConditions conditions) {
     }
 
     /** Returns whether the primary or a synchronous standby could not be checked, so that it may have drifted. */
-    boolean isAuditIncomplete() {
+    public boolean isAuditIncomplete() {
         return Stream.concat(
                         Stream.of(conditions.primary()), conditions.primaryState().guaranteed().standbys().stream())
                 .flatMap(node -> conditions.freshReport(node).stream())
@@ -131,7 +133,7 @@ record DriftTracker(FailoverConditions conditions) {
      * Returns why the subscriptions of the cluster may lose changes in a failover; empty if it has none. Even with
      * {@code synchronous_commit = on}, an apply worker confirms a commit whose wait for the standbys was interrupted.
      */
-    Optional<String> subscriptionRisk() {
+    public Optional<String> subscriptionRisk() {
         Set<String> names = new TreeSet<>();
         Stream.concat(
                         conditions.latestReport(conditions.primary()).stream(),

@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.readiness;
 
 import dev.holdfast.failover.promotion.model.FailoverReadiness;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
@@ -6,6 +6,11 @@ import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Status;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.reconfiguration.DriftTracker;
+import dev.holdfast.failover.promotion.reconfiguration.ParameterRollout;
+import dev.holdfast.failover.promotion.safety.CandidateSelector;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
+import dev.holdfast.failover.promotion.safety.SlotTracker;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
@@ -21,9 +26,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Computes {@link FailoverReadiness} with the predicates that a real failover uses. */
-record ReadinessAssessment(FailoverConditions conditions) {
+public record ReadinessAssessment(FailoverConditions conditions) {
 
-    FailoverReadiness assess() {
+    public FailoverReadiness assess() {
         Optional<NodeId> candidate = new CandidateSelector(conditions)
                 .switchoverCandidates().stream().findFirst();
         List<Condition> findings = new ArrayList<>();
@@ -227,7 +232,7 @@ record ReadinessAssessment(FailoverConditions conditions) {
     }
 
     /** Returns the conditions for the slots that the promotion of each candidate, or of {@code target}, would lose. */
-    Stream<Condition> lostSlotConditions(Optional<NodeId> target) {
+    public Stream<Condition> lostSlotConditions(Optional<NodeId> target) {
         List<NodeId> candidates =
                 target.map(List::of).orElseGet(() -> new CandidateSelector(conditions).switchoverCandidates());
         return new SlotTracker(conditions).promotionConditions(candidates).stream();

@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * checked before the primary starts: a standby that is ahead within the same WAL segment would connect and overwrite
  * its own copy of that segment. A standby that was not running then makes the comparison itself before it connects.
  */
-record RollbackCheck(FailoverConditions conditions) {
+public record RollbackCheck(FailoverConditions conditions) {
 
     /** Multiplies the start timeout for a standby in recovery, without which the primary could not admit clients. */
     private static final int RECOVERY_TIMEOUT_FACTOR = 10;
@@ -34,7 +34,7 @@ record RollbackCheck(FailoverConditions conditions) {
      * every standby that is starting, because any of them may be the only one that is ahead. It waits for an unreachable
      * standby only if it could not admit clients without it.
      */
-    boolean mustWait() {
+    public boolean mustWait() {
         if (conditions.isDeclaredAsync()) {
             return false;
         }
@@ -96,7 +96,7 @@ record RollbackCheck(FailoverConditions conditions) {
     }
 
     /** Stores the evidence before a transition starts a new epoch, in which the standbys' reports no longer count. */
-    FailoverConditions withRollbackRecorded() {
+    public FailoverConditions withRollbackRecorded() {
         PrimaryRecord record = conditions.record();
         return conditions.staleRecordRejection().isPresent()
                 ? conditions
@@ -127,7 +127,7 @@ record RollbackCheck(FailoverConditions conditions) {
     }
 
     /** Returns the highest position that a synchronous standby has flushed on the primary's timeline, if any. */
-    Optional<WalPosition> minimumPosition() {
+    public Optional<WalPosition> minimumPosition() {
         return standbys().stream()
                 .flatMap(node -> conditions.freshReport(node).stream())
                 .filter(NodeObservation::isConsistentStandby)
@@ -141,7 +141,7 @@ record RollbackCheck(FailoverConditions conditions) {
      * Describes WAL that the quorum confirmed to the primary, but that none of the standbys detached in a failover has. One of
      * them was rolled back, so fencing by quorum proves nothing. Relies on the primary's last report to this controller.
      */
-    Optional<String> missingOnStandbys() {
+    public Optional<String> missingOnStandbys() {
         SyncQuorum guaranteed = conditions.primaryState().guaranteed();
         List<WalPosition> detached = standbys().stream()
                 .map(conditions.detachedPositions()::get)

@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
 import dev.holdfast.failover.promotion.model.Member;
@@ -31,32 +31,33 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Predicates and queries on a snapshot, shared by transition guards, transition actions and command planning. */
-record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) {
+public record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) {
 
     /** An agent that was lost earlier says nothing about its server now. Exceeds the 5 s poll of an idle cluster. */
     private static final Duration RECENT_AGENT_LOSS = Duration.ofSeconds(10);
 
-    PrimaryRecord record() {
+    public PrimaryRecord record() {
         return snapshot.record();
     }
 
-    PrimaryState primaryState() {
+    public PrimaryState primaryState() {
         return record().primaryState();
     }
 
-    NodeId primary() {
+    public NodeId primary() {
         return primaryState().primary();
     }
 
-    FailoverPolicy policy() {
+    public FailoverPolicy policy() {
         return snapshot.policy();
     }
 
     /** Returns whether async durability is declared. It is in effect once {@link #reliesOnLease} holds. */
-    boolean isDeclaredAsync() {
+    public boolean isDeclaredAsync() {
         return policy().durability() == Durability.ASYNC;
     }
 
@@ -64,35 +65,35 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * Returns whether async durability is in effect: commits need no standby, and only the lease limits how long the
      * primary acknowledges them.
      */
-    boolean reliesOnLease() {
+    public boolean reliesOnLease() {
         return primaryState().reliesOnLease();
     }
 
     /** Returns whether only a successful fence hook proves that the old primary has stopped. */
-    boolean usesFenceHook() {
+    public boolean usesFenceHook() {
         return policy().durability() == Durability.FENCE;
     }
 
     /** Returns whether nothing is guaranteed about the WAL that standbys have. */
-    boolean lacksQuorumGuarantee() {
+    public boolean lacksQuorumGuarantee() {
         return reliesOnLease() || usesFenceHook();
     }
 
-    FailoverConditions with(PrimaryRecord next) {
+    public FailoverConditions with(PrimaryRecord next) {
         return new FailoverConditions(snapshot.with(next), rules);
     }
 
-    FailoverConditions withoutRequest() {
+    public FailoverConditions withoutRequest() {
         return new FailoverConditions(snapshot.withoutRequest(), rules);
     }
 
-    Optional<Member> member(NodeId node) {
+    public Optional<Member> member(NodeId node) {
         return snapshot.members().stream()
                 .filter(member -> member.id().equals(node))
                 .findFirst();
     }
 
-    List<NodeId> otherNodes() {
+    public List<NodeId> otherNodes() {
         return snapshot.members().stream()
                 .map(Member::id)
                 .filter(node -> !node.equals(primary()))
@@ -100,16 +101,16 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns the primary's zone or region, if the cluster must survive its loss. */
-    Optional<Site> primaryDomain() {
+    public Optional<Site> primaryDomain() {
         return member(primary()).flatMap(member -> policy().failureDomain().siteOf(member.region(), member.zone()));
     }
 
     /** Returns the nodes in the primary's failure domain; none if the domain is {@code NODE}. */
-    List<NodeId> nodesInPrimaryDomain() {
+    public List<NodeId> nodesInPrimaryDomain() {
         return primaryDomain().map(this::nodesIn).orElse(List.of());
     }
 
-    List<NodeId> nodesIn(Site site) {
+    public List<NodeId> nodesIn(Site site) {
         return snapshot.members().stream()
                 .filter(member -> member.isIn(site))
                 .map(Member::id)
@@ -117,7 +118,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns whether every acknowledged write is guaranteed to be on a standby outside the site. */
-    boolean isGuaranteedOutside(Site site) {
+    public boolean isGuaranteedOutside(Site site) {
         SyncQuorum guaranteed = primaryState().guaranteed();
         long outside = snapshot.members().stream()
                 .filter(member -> !member.isIn(site) && guaranteed.standbys().contains(member.id()))
@@ -126,41 +127,41 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns the primary's failure domain if acknowledged writes may exist only there. */
-    Optional<Site> degradedDomain() {
+    public Optional<Site> degradedDomain() {
         return primaryDomain().filter(site -> !isGuaranteedOutside(site));
     }
 
-    Optional<NodeObservation> latestReport(NodeId node) {
+    public Optional<NodeObservation> latestReport(NodeId node) {
         return Optional.ofNullable(snapshot.reports().get(node));
     }
 
     /** Returns the node's report if it is within the freshness period. */
-    Optional<NodeObservation> freshReport(NodeId node) {
+    public Optional<NodeObservation> freshReport(NodeId node) {
         return latestReport(node)
                 .filter(report -> report.age().compareTo(policy().timing().freshness()) <= 0);
     }
 
     /** Returns the node's fresh report if the node has accepted the current epoch. */
-    Optional<NodeObservation> freshReportInEpoch(NodeId node) {
+    public Optional<NodeObservation> freshReportInEpoch(NodeId node) {
         return freshReport(node).filter(this::isInCurrentEpoch);
     }
 
-    boolean isInCurrentEpoch(NodeObservation report) {
+    public boolean isInCurrentEpoch(NodeObservation report) {
         return report.acceptedToken().epoch() == record().fencingToken().epoch();
     }
 
-    boolean hasPhaseLasted(Duration limit) {
+    public boolean hasPhaseLasted(Duration limit) {
         return !snapshot.now().isBefore(record().since().plus(limit));
     }
 
     /** Returns whether the agent reports the primary as down, unless it was fenced and is resumed instead. */
-    boolean isPrimaryCrashed() {
+    public boolean isPrimaryCrashed() {
         return freshReport(primary())
                 .filter(report -> report.isDown() && report.postgres() != Postgres.FENCED)
                 .isPresent();
     }
 
-    boolean isPrimarySuspect() {
+    public boolean isPrimarySuspect() {
         return !isPrimaryBeingRestarted()
                 && (snapshot.verdict() == HealthStatus.UNHEALTHY
                         || (policy().onCrash() == OnCrash.FAIL_OVER && isPrimaryCrashed())
@@ -173,7 +174,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * lost their WAL stream. The primary cannot commit then, so there is nothing to gain by waiting for the observers.
      * Does not apply during a failover or a restart, which interrupt streaming on purpose (ADR 55).
      */
-    boolean isPrimaryDisconnected() {
+    public boolean isPrimaryDisconnected() {
         boolean agentLost = latestReport(primary())
                 .filter(report -> report.freshness().overdue() && report.isPrimary())
                 .filter(report -> report.age().compareTo(RECENT_AGENT_LOSS) <= 0)
@@ -203,24 +204,24 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns the evidence that the primary started with data that was rolled back; empty if there is none. */
-    Optional<DriftStatus.Rollback> rollback() {
+    public Optional<DriftStatus.Rollback> rollback() {
         return new RollbackCheck(this).detectedRollback();
     }
 
     /** Returns whether agents report that the primary starts too slowly, has stalled storage or was rolled back. */
-    boolean isPrimaryStuck() {
+    public boolean isPrimaryStuck() {
         return new PrimaryDowntime(this).exceedsStartTimeout()
                 || writesStalledFor(primary()).isPresent()
                 || rollback().isPresent();
     }
 
     /** Returns how long the node's storage has completed no write; empty if it works or the node is unreachable. */
-    Optional<Duration> writesStalledFor(NodeId node) {
+    public Optional<Duration> writesStalledFor(NodeId node) {
         return freshReport(node).flatMap(report -> report.conditions().writesStalledFor());
     }
 
     /** A delayed standby starts no WAL receiver while it delays a commit, so it cannot follow a new primary in time. */
-    boolean isDelayed(NodeId node) {
+    public boolean isDelayed(NodeId node) {
         return latestReport(node)
                 .filter(report -> report.conditions().applyDelay().isPositive())
                 .isPresent();
@@ -259,7 +260,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Uses the primary's report, or the standbys' reports while the primary is changing its settings. */
-    boolean hasConnectedQuorum(NodeObservation report) {
+    public boolean hasConnectedQuorum(NodeObservation report) {
         SyncQuorum guaranteed = primaryState().guaranteed();
         return report.sender()
                 .map(sender -> guaranteed.standbys().stream()
@@ -269,17 +270,17 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 .orElseGet(this::hasEnoughFollowers);
     }
 
-    boolean isPrimaryLost() {
+    public boolean isPrimaryLost() {
         return isPrimarySuspect() && !isPrimaryServing();
     }
 
     /** Returns whether failover is blocked only because the agent reports the primary as serving. */
-    boolean isBlockedByServingPrimary() {
+    public boolean isBlockedByServingPrimary() {
         return isBlockedBy(Rejection.Code.PRIMARY_STILL_SERVING);
     }
 
     /** Returns whether a failed test write is the only evidence against the primary. */
-    boolean isBlockedByFailedVerification() {
+    public boolean isBlockedByFailedVerification() {
         return isBlockedBy(Rejection.Code.VERIFICATION_FAILED)
                 && !isPrimarySuspect()
                 && staleRecordRejection().isEmpty();
@@ -293,7 +294,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * Returns whether a requested restart is in progress. This needs a fresh report, because an unreachable primary may
      * have failed.
      */
-    boolean isPrimaryBeingRestarted() {
+    public boolean isPrimaryBeingRestarted() {
         return record().maintenanceTasks()
                         .pendingRestart(primary())
                         .filter(restart -> snapshot.now().isBefore(restart.until()))
@@ -301,7 +302,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 && freshReport(primary()).isPresent();
     }
 
-    boolean isPrimaryHealthy() {
+    public boolean isPrimaryHealthy() {
         return staleRecordRejection().isEmpty()
                 && snapshot.verdict() == HealthStatus.HEALTHY
                 && !isPrimaryDisconnected()
@@ -310,25 +311,25 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 && freshReport(primary()).filter(NodeObservation::isPrimary).isPresent();
     }
 
-    boolean isPrimaryRunningInEpoch() {
+    public boolean isPrimaryRunningInEpoch() {
         return freshReportInEpoch(primary()).filter(NodeObservation::isPrimary).isPresent();
     }
 
-    boolean isFollowingPrimary(NodeId node) {
+    public boolean isFollowingPrimary(NodeId node) {
         return freshReportInEpoch(node)
                 .filter(report -> report.isConsistentStandby()
                         && report.upstream().filter(primary()::equals).isPresent())
                 .isPresent();
     }
 
-    boolean hasEnoughFollowers() {
+    public boolean hasEnoughFollowers() {
         return primaryState().desired().standbys().stream()
                         .filter(this::isFollowingPrimary)
                         .count()
                 >= primaryState().desired().required();
     }
 
-    boolean isFullyRecovered() {
+    public boolean isFullyRecovered() {
         return isPrimaryRunningInEpoch()
                 && primaryState().guaranteed().equals(primaryState().desired())
                 && otherNodes().stream()
@@ -337,14 +338,14 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                                         && !record().pendingReinit().contains(node)));
     }
 
-    boolean isOperationRunning() {
+    public boolean isOperationRunning() {
         return switch (record().phase()) {
             case STEADY, SUSPECTED, BLOCKED -> false;
             case FENCING, PROMOTING, REPOINTING, VERIFYING, RECOVERING -> true;
         };
     }
 
-    boolean isSwitchover() {
+    public boolean isSwitchover() {
         return record().activeFailover()
                 .filter(failover -> failover.kind() == ActiveFailover.Kind.SWITCHOVER)
                 .isPresent();
@@ -359,7 +360,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns whether an operator allowed data loss for the current failover. */
-    boolean isDataLossAllowed() {
+    public boolean isDataLossAllowed() {
         return failoverInFencing().flatMap(ActiveFailover::allowDataLoss).isPresent();
     }
 
@@ -371,13 +372,13 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return failoverInFencing().flatMap(ActiveFailover::catchingUp);
     }
 
-    boolean hasVerificationResult(boolean passed) {
+    public boolean hasVerificationResult(boolean passed) {
         return snapshot.verification()
                 .filter(found -> found.epoch() == record().fencingToken().epoch() && found.passed() == passed)
                 .isPresent();
     }
 
-    boolean hasPoolerPauseResult(boolean confirmed) {
+    public boolean hasPoolerPauseResult(boolean confirmed) {
         return record().awaitsPoolers()
                 && snapshot.poolerPause()
                         .filter(found ->
@@ -386,7 +387,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns the reachable standbys that a failover would detach. */
-    List<NodeId> readyStandbys() {
+    public List<NodeId> readyStandbys() {
         Set<NodeId> counted = standbysToDetach();
         return otherNodes().stream()
                 .filter(counted::contains)
@@ -404,7 +405,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * is eligible, because another standby can catch up from the quorum. A standby that {@linkplain #hasOtherHistory has
      * another history} does not count.
      */
-    Set<NodeId> standbysToDetach() {
+    public Set<NodeId> standbysToDetach() {
         Set<NodeId> guaranteed = primaryState().guaranteed().standbys();
         boolean switchingOver = failoverInFencing().isPresent() && isSwitchover();
         boolean needsAnother =
@@ -426,7 +427,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns whether the node last reported WAL that the primary has lost. */
-    boolean isAheadOfPrimary(NodeId node) {
+    public boolean isAheadOfPrimary(NodeId node) {
         return latestReport(node)
                 .filter(report -> report.conditions().has(NodeProblem.Type.AHEAD_OF_PRIMARY))
                 .isPresent();
@@ -437,7 +438,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * withdrawn since then, so no action is taken, even if the record's own token grows, until an operator adopts the
      * current primary.
      */
-    Optional<Rejection> staleRecordRejection() {
+    public Optional<Rejection> staleRecordRejection() {
         Optional<Rejection> known = record().blocked()
                 .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD
                         || rejection.code() == Rejection.Code.RESTORE_IN_PROGRESS);
@@ -462,8 +463,44 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 || primaryState().guaranteed().standbys().contains(node);
     }
 
+    /** Returns the rejection of a request that must wait for the failover or switchover in progress. */
+    public Optional<Rejection> inProgressRejection() {
+        return rejection(
+                Rejection.Code.OPERATION_IN_PROGRESS,
+                "only one operation can run at a time; the cluster is in phase "
+                        + record().phase()
+                        + record().activeFailover()
+                                .map(activeFailover ->
+                                        " (" + activeFailover.kind() + ", " + activeFailover.cause() + ")")
+                                .orElse(""));
+    }
+
+    /** Returns the facts that an event records about the decision. */
+    public Map<String, String> evidence() {
+        PrimaryRecord record = snapshot.record();
+        Map<String, String> evidence = new TreeMap<>();
+        evidence.put("epoch", Long.toString(record.fencingToken().epoch()));
+        evidence.put("primary", record.primaryState().primary().value());
+        evidence.put("verdict", snapshot.verdict().name());
+        evidence.put("guaranteed", record.primaryState().guaranteed().toString());
+        record.activeFailover().ifPresent(failover -> {
+            evidence.put("kind", failover.kind().name());
+            evidence.put("operation", failover.kind() + ", " + failover.cause());
+            failover.allowDataLoss().ifPresent(reason -> evidence.put("allowDataLoss", reason));
+        });
+        snapshot.reports()
+                .forEach((node, report) -> evidence.put(
+                        "node." + node,
+                        report.postgres() + " " + report.role() + " at " + report.position()
+                                + (report.role() == Role.STANDBY && report.isDetached() ? ", detached" : "")
+                                + ", epoch "
+                                + report.acceptedToken().epoch() + ", "
+                                + report.age().toMillis() + " ms ago"));
+        return evidence;
+    }
+
     /** Returns why no automatic failover can start; empty if one can. */
-    Optional<Rejection> automaticFailoverRejection() {
+    public Optional<Rejection> automaticFailoverRejection() {
         Optional<Rejection> stale = staleRecordRejection();
         if (stale.isPresent()) {
             return stale;
@@ -508,7 +545,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns the wait after an aborted attempt, with the errors that agents report. */
-    Optional<Rejection> backoffRejection() {
+    public Optional<Rejection> backoffRejection() {
         if (!snapshot.now().isBefore(record().notBefore())) {
             return Optional.empty();
         }
@@ -523,7 +560,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
                 "the last attempt was aborted, and the next starts at " + record().notBefore() + causes);
     }
 
-    Optional<Rejection> flappingRejection() {
+    public Optional<Rejection> flappingRejection() {
         FailoverPolicy.Flapping flapping = policy().flapping();
         long recent = record().failovers().stream()
                 .filter(at -> at.plus(flapping.window()).isAfter(snapshot.now()))
@@ -549,7 +586,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns why the reachable standbys cannot support a failover. */
-    Optional<Rejection> standbysRejection() {
+    public Optional<Rejection> standbysRejection() {
         Optional<Rejection> conflict = new RollbackCheck(this).conflictingHistoriesRejection();
         if (conflict.isPresent()) {
             return conflict;
@@ -589,7 +626,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
         return Optional.empty();
     }
 
-    boolean isEligible(NodeId node) {
+    public boolean isEligible(NodeId node) {
         Optional<NodeId> target = failoverInFencing().flatMap(ActiveFailover::target);
         return member(node).filter(member -> !member.nofailover()).isPresent()
                 && target.map(node::equals).orElse(true);
@@ -607,18 +644,18 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns whether the node is prepared for promotion once the primary has stopped. */
-    boolean isPrepared(NodeObservation report) {
+    public boolean isPrepared(NodeObservation report) {
         return isInCurrentEpoch(report) && report.isConsistentStandby() && report.promotable() == Promotable.PREPARED;
     }
 
     /** Returns whether the node was fenced in this epoch. It stays stopped until another command arrives. */
-    boolean isFenced(NodeId node) {
+    public boolean isFenced(NodeId node) {
         return latestReport(node)
                 .filter(report -> isInCurrentEpoch(report) && report.postgres() == Postgres.FENCED)
                 .isPresent();
     }
 
-    boolean isDetached(NodeObservation report) {
+    public boolean isDetached(NodeObservation report) {
         return isInCurrentEpoch(report)
                 && report.isConsistentStandby()
                 && report.isDetached()
@@ -641,7 +678,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * Returns the proven final position of the designated primary, which covers every acknowledged write. The node was
      * either stopped cleanly or never promoted, so it cannot acknowledge more.
      */
-    Optional<WalPosition> primaryFinalPosition() {
+    public Optional<WalPosition> primaryFinalPosition() {
         return latestReport(primary())
                 .filter(_ -> rollback().isEmpty())
                 .filter(this::isInCurrentEpoch)
@@ -654,7 +691,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * In async durability, returns whether the old primary can no longer acknowledge writes. Either its last lease has
      * expired, or its agent reports it as stopped or never promoted and rejects older commands to start it.
      */
-    boolean isOldPrimaryUnableToCommit() {
+    public boolean isOldPrimaryUnableToCommit() {
         boolean reportedStopped = latestReport(primary())
                 .filter(this::isInCurrentEpoch)
                 .filter(report ->
@@ -678,7 +715,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** Returns whether the fence timeout has elapsed. It starts when the primary's lease expires, if it has one. */
-    boolean isFencingTimedOut() {
+    public boolean isFencingTimedOut() {
         Duration fence = policy().timing().fence();
         return reliesOnLease()
                 ? leaseExpiry()
@@ -699,7 +736,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
     }
 
     /** In async durability, returns whether the primary has recovered before an automatic failover changed anything. */
-    boolean isFailoverUnnecessary() {
+    public boolean isFailoverUnnecessary() {
         return reliesOnLease()
                 && primaryState().confirmed()
                 && !isOldPrimaryUnableToCommit()

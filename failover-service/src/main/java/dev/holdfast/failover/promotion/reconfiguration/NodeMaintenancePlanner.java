@@ -1,9 +1,10 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.reconfiguration;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.failover.promotion.model.OperatorRequest.Reinitialize;
 import dev.holdfast.failover.promotion.model.OperatorRequest.Restart;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -24,11 +25,11 @@ import java.util.stream.Stream;
  * Validates, records and completes operator requests to reinitialize or restart individual nodes. The commands are
  * derived from the record, so they carry its fencing token and never conflict with those of a failover.
  */
-final class NodeMaintenancePlanner {
+public final class NodeMaintenancePlanner {
 
     private NodeMaintenancePlanner() {}
 
-    static Optional<Rejection> rejection(FailoverConditions conditions, Reinitialize request) {
+    public static Optional<Rejection> rejection(FailoverConditions conditions, Reinitialize request) {
         NodeId node = request.node();
         if (node.equals(conditions.primary())) {
             return rejection(
@@ -51,7 +52,7 @@ final class NodeMaintenancePlanner {
                         "it is reinitialized; add a standby first, or lower postgresql.failover.synchronousStandbys"));
     }
 
-    static Optional<Rejection> rejection(FailoverConditions conditions, Restart request) {
+    public static Optional<Rejection> rejection(FailoverConditions conditions, Restart request) {
         NodeId node = request.node();
         Optional<Rejection> rejected = notSteadyRejection(conditions).or(() -> pendingRestartRejection(conditions));
         if (rejected.isPresent()) {
@@ -72,7 +73,7 @@ final class NodeMaintenancePlanner {
     /** Requires a healthy primary and no running failover or switchover. */
     private static Optional<Rejection> notSteadyRejection(FailoverConditions conditions) {
         return conditions.isOperationRunning()
-                ? OperatorRequestValidator.inProgressRejection(conditions)
+                ? conditions.inProgressRejection()
                 : unhealthyPrimaryRejection(conditions);
     }
 
@@ -117,7 +118,7 @@ final class NodeMaintenancePlanner {
     }
 
     /** Records a reinitialization or restart request and consumes it. */
-    static FailoverConditions applyRequest(FailoverConditions conditions, List<FailoverEvent> events) {
+    public static FailoverConditions applyRequest(FailoverConditions conditions, List<FailoverEvent> events) {
         OperatorRequest request = conditions.snapshot().request().orElse(null);
         PrimaryRecord record = conditions.record();
         MaintenanceTasks tasks = record.maintenanceTasks();
@@ -159,7 +160,7 @@ final class NodeMaintenancePlanner {
     }
 
     /** Ends the restarts that have finished or timed out, or whose node was removed. */
-    static PrimaryRecord completeRestarts(
+    public static PrimaryRecord completeRestarts(
             FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
         MaintenanceTasks tasks = record.maintenanceTasks();
         for (Map.Entry<NodeId, MaintenanceTasks.Restart> entry :
@@ -184,7 +185,7 @@ final class NodeMaintenancePlanner {
     }
 
     /** Aborts pending restarts, because no server is restarted while roles change. */
-    static PrimaryRecord abortRestarts(
+    public static PrimaryRecord abortRestarts(
             FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
         MaintenanceTasks tasks = record.maintenanceTasks();
         for (Map.Entry<NodeId, MaintenanceTasks.Restart> entry :
@@ -212,12 +213,12 @@ final class NodeMaintenancePlanner {
                         .isPresent();
     }
 
-    static Optional<FencingToken> minimumCloneToken(PrimaryRecord record, NodeId node) {
+    public static Optional<FencingToken> minimumCloneToken(PrimaryRecord record, NodeId node) {
         return Optional.ofNullable(record.maintenanceTasks().clones().get(node)).map(MaintenanceTasks.Clone::since);
     }
 
     /** Returns whether a clone made by the command with this token satisfies the pending request. */
-    static boolean isCloneRecentEnough(PrimaryRecord record, NodeId node, FencingToken by) {
+    public static boolean isCloneRecentEnough(PrimaryRecord record, NodeId node, FencingToken by) {
         return by.epoch() == record.fencingToken().epoch()
                 && minimumCloneToken(record, node)
                         .filter(since -> by.compareTo(since) < 0)
@@ -229,7 +230,7 @@ final class NodeMaintenancePlanner {
      * is pending, so no failover could start with it in the guaranteed quorum. A standby that is not following is
      * reinitialized immediately.
      */
-    static boolean canReinitializeNow(FailoverConditions conditions, NodeId node) {
+    public static boolean canReinitializeNow(FailoverConditions conditions, NodeId node) {
         boolean inQuorum = conditions.primaryState().guaranteed().standbys().contains(node)
                 || conditions.primaryState().desired().standbys().contains(node);
         return !conditions.record().maintenanceTasks().clones().containsKey(node)
@@ -238,7 +239,7 @@ final class NodeMaintenancePlanner {
     }
 
     /** Removes finished clones, and those of removed nodes, which will never report completion. */
-    static PrimaryRecord withoutFinishedClones(FailoverConditions conditions, PrimaryRecord record) {
+    public static PrimaryRecord withoutFinishedClones(FailoverConditions conditions, PrimaryRecord record) {
         MaintenanceTasks tasks = record.maintenanceTasks();
         for (NodeId node : record.maintenanceTasks().clones().keySet()) {
             if (!record.pendingReinit().contains(node)
@@ -254,7 +255,7 @@ final class NodeMaintenancePlanner {
     }
 
     private static FailoverEvent event(FailoverConditions conditions, EventType type, String text) {
-        return new FailoverEvent(type, text, FailoverDecider.evidence(conditions.snapshot()));
+        return new FailoverEvent(type, text, conditions.evidence());
     }
 
     private static String reasonSuffix(String reason) {

@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.readiness;
 
 import dev.holdfast.failover.promotion.model.SiteLoss.Availability;
 import dev.holdfast.model.health.Observer;
@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Locates the live observers, whose locations have the form {@code REGION} or {@code REGION/ZONE}. */
-record ObserverPlacement(List<Observer> observers) {
+public record ObserverPlacement(List<Observer> observers) {
 
     private static final String DEFAULT_LOCATION = "unknown";
 
-    ObserverPlacement {
+    public ObserverPlacement {
         observers = observers.stream().filter(Observer::live).toList();
     }
 

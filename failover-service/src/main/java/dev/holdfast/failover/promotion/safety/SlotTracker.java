@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * Tracks the primary's failover slots, and determines which replication slots the promotion of a node would lose
  * (PostgreSQL manual, "Logical Replication Failover").
  */
-record SlotTracker(FailoverConditions conditions) {
+public record SlotTracker(FailoverConditions conditions) {
 
     /** The slots for the initial copy of a subscription's tables. The subscriber drops and recreates them as needed. */
     private static final Pattern TABLE_SYNC_SLOT = Pattern.compile("pg_\\d+_sync_\\d+_\\d+");
@@ -37,7 +37,7 @@ record SlotTracker(FailoverConditions conditions) {
     }
 
     /** Returns the next stored state, and adds an event if it changes. Without a report of the slots, it does not. */
-    FailoverSlots nextState(List<FailoverEvent> events) {
+    public FailoverSlots nextState(List<FailoverEvent> events) {
         FailoverSlots stored = conditions.record().failoverSlots();
         Optional<NodeObservation> primary = runningPrimary();
         Optional<Set<String>> reported = primary.flatMap(SlotTracker::failoverSlots);
@@ -120,14 +120,14 @@ record SlotTracker(FailoverConditions conditions) {
     }
 
     /** Returns those of the nodes that no other one precedes in {@link #byKeptSlots}. */
-    List<NodeId> keepingMostSlots(List<NodeId> nodes) {
+    public List<NodeId> keepingMostSlots(List<NodeId> nodes) {
         return nodes.stream()
                 .filter(node -> nodes.stream().allMatch(other -> byKeptSlots().compare(node, other) <= 0))
                 .toList();
     }
 
     /** Returns a rejection unless one of these candidates of a switchover is known to have every failover slot. */
-    Optional<Rejection> switchoverRejection(List<NodeId> candidates) {
+    public Optional<Rejection> switchoverRejection(List<NodeId> candidates) {
         return candidates.stream().anyMatch(node -> coverage(node) == Coverage.COMPLETE)
                 ? Optional.empty()
                 : Optional.of(
@@ -141,7 +141,7 @@ record SlotTracker(FailoverConditions conditions) {
     }
 
     /** Returns a condition for each kind of slot that the promotion of one of these candidates would lose. */
-    List<Condition> promotionConditions(List<NodeId> candidates) {
+    public List<Condition> promotionConditions(List<NodeId> candidates) {
         List<Condition> found = new ArrayList<>();
         Set<String> logical = new TreeSet<>(logicalSlots(conditions.primary()));
         logical.addAll(requiredSlots());
@@ -168,7 +168,7 @@ record SlotTracker(FailoverConditions conditions) {
     }
 
     /** Returns a condition for as long as a past promotion has lost failover slots. */
-    Optional<Condition> lossCondition() {
+    public Optional<Condition> lossCondition() {
         return Optional.of(conditions.record().failoverSlots().lost())
                 .filter(lost -> !lost.isEmpty())
                 .map(lost -> Condition.of(

@@ -1,9 +1,10 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.reconfiguration;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.Member;
 import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.NodeParameters;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
  * increase therefore reaches the primary only when it is in effect on every standby, and a decrease reaches the
  * standbys only when it is in effect on the primary.
  */
-record ParameterRollout(FailoverConditions conditions) {
+public record ParameterRollout(FailoverConditions conditions) {
 
     private static final String RESTART_ID_PREFIX = "parameters ";
     private static final String REJECTED = " rejected the parameters: ";
@@ -56,7 +57,7 @@ record ParameterRollout(FailoverConditions conditions) {
     }
 
     /** Starts, advances, stops or completes the rollout, and returns the updated record. */
-    PrimaryRecord advance(List<FailoverEvent> events) {
+    public PrimaryRecord advance(List<FailoverEvent> events) {
         PrimaryRecord record = conditions.record();
         String digest = ServerParameters.digest(declaredParameters());
         Optional<Rollout> current = rollout();
@@ -93,7 +94,7 @@ record ParameterRollout(FailoverConditions conditions) {
     }
 
     /** Returns the command for the next server. Servers are configured one at a time, and never during a restart. */
-    Optional<NodeCommand> nextCommand() {
+    public Optional<NodeCommand> nextCommand() {
         boolean idle = conditions.record().phase() == FailoverPhase.STEADY
                 && rollout().filter(known -> known.stage() != Stage.STOPPED).isPresent()
                 && !NodeMaintenancePlanner.isRestarting(conditions.record());
@@ -163,7 +164,7 @@ record ParameterRollout(FailoverConditions conditions) {
     }
 
     /** Returns the error with which the node has stopped the current rollout; empty if it has not. */
-    Optional<String> rejectionBy(NodeId node) {
+    public Optional<String> rejectionBy(NodeId node) {
         return rollout()
                 .filter(known -> known.stage() == Stage.STOPPED)
                 .map(Rollout::detail)
@@ -307,6 +308,6 @@ record ParameterRollout(FailoverConditions conditions) {
     }
 
     private FailoverEvent event(EventType type, String text) {
-        return new FailoverEvent(type, text, FailoverDecider.evidence(conditions.snapshot()));
+        return new FailoverEvent(type, text, conditions.evidence());
     }
 }

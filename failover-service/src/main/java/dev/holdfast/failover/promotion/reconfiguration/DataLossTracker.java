@@ -1,7 +1,8 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.reconfiguration;
 
 import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.failover.promotion.model.NodeObservation;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.postgres.DivergedWal;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Tracks how former primaries rejoin, and how much of their WAL the new primary lacks. */
-final class DataLossTracker {
+public final class DataLossTracker {
 
     private DataLossTracker() {}
 
@@ -26,7 +27,7 @@ final class DataLossTracker {
      *
      * @param provenLossless whether the new primary has every acknowledged write
      */
-    static PrimaryRecord withPendingCheck(PrimaryRecord record, NodeId formerPrimary, boolean provenLossless) {
+    public static PrimaryRecord withPendingCheck(PrimaryRecord record, NodeId formerPrimary, boolean provenLossless) {
         List<PendingDataLossCheck> pending = new ArrayList<>(record.pendingDataLossChecks());
         pending.removeIf(
                 check -> check.formerPrimary().equals(formerPrimary) && (check.provenLossless() || !provenLossless));
@@ -36,7 +37,7 @@ final class DataLossTracker {
     }
 
     /** Removes completed checks, adding an event for each, and those whose node has left the cluster. */
-    static PrimaryRecord withoutCompletedChecks(
+    public static PrimaryRecord withoutCompletedChecks(
             FailoverConditions conditions, PrimaryRecord record, List<FailoverEvent> events) {
         List<PendingDataLossCheck> pending = new ArrayList<>(record.pendingDataLossChecks());
         pending.removeIf(check -> {

@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.replication.PrimaryState;
@@ -17,7 +17,7 @@ public class FailoverSafetyRules {
     protected FailoverSafetyRules() {}
 
     /** Returns how many standbys must be detached before a promotion. */
-    protected int requiredDetachCount(SyncQuorum guaranteed) {
+    public int requiredDetachCount(SyncQuorum guaranteed) {
         return guaranteed.standbysToDetach();
     }
 
@@ -25,7 +25,7 @@ public class FailoverSafetyRules {
      * Returns whether the desired quorum can be guaranteed: it is in effect, and enough of its standbys have all
      * earlier WAL.
      */
-    protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
+    public boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, NodeObservation primary) {
         return primary.acceptedToken().step() >= primaryState.desiredSinceStep()
                 && primary.sender()
                         .filter(sender -> sender.effective().equals(primaryState.desired())
@@ -41,17 +41,17 @@ public class FailoverSafetyRules {
     }
 
     /** Returns the quorum to guarantee while PostgreSQL changes to {@code next}, given the current guarantee. */
-    protected SyncQuorum guaranteeDuringChange(SyncQuorum next, SyncQuorum guaranteed) {
+    public SyncQuorum guaranteeDuringChange(SyncQuorum next, SyncQuorum guaranteed) {
         return next.implies(guaranteed) ? guaranteed : next;
     }
 
     /** Returns whether a lease that ends no later than {@code end} on any clock has expired. */
-    protected boolean isLeaseExpired(Instant end, Instant now) {
+    public boolean isLeaseExpired(Instant end, Instant now) {
         return !now.isBefore(end);
     }
 
     /** Returns whether a node that may be on another timeline with the same ID must be reinitialized. */
-    protected boolean reinitializesAmbiguousTimelines() {
+    public boolean reinitializesAmbiguousTimelines() {
         return true;
     }
 }

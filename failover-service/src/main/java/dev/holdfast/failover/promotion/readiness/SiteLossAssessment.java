@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.readiness;
 
 import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot;
@@ -7,6 +7,8 @@ import dev.holdfast.failover.promotion.model.SiteLoss;
 import dev.holdfast.failover.promotion.model.SiteLoss.Availability;
 import dev.holdfast.failover.promotion.model.SiteLoss.Writes;
 import dev.holdfast.failover.promotion.model.StorePlacement;
+import dev.holdfast.failover.promotion.safety.CandidateSelector;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
@@ -22,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Predicts the loss of a zone or region by applying the failover predicates to a snapshot without its nodes. */
-record SiteLossAssessment(FailoverConditions conditions) {
+public record SiteLossAssessment(FailoverConditions conditions) {
 
     private static final NodeObservation.Freshness UNREACHABLE =
             new NodeObservation.Freshness(Duration.ofDays(365), true);
@@ -69,7 +71,7 @@ record SiteLossAssessment(FailoverConditions conditions) {
     }
 
     /** Returns each region followed by its zones. */
-    List<SiteLoss> assessAll(ObserverPlacement observers, Optional<StorePlacement> store) {
+    public List<SiteLoss> assessAll(ObserverPlacement observers, Optional<StorePlacement> store) {
         Stream<Site> zones = Stream.concat(
                         conditions.snapshot().members().stream(),
                         store.stream().flatMap(placement -> placement.nodes().stream()))

@@ -1,4 +1,4 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.safety;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * Tracks how long the primary has been down. The observers' verdict is not sufficient, because a server in crash
  * recovery keeps responding to them.
  */
-record PrimaryDowntime(FailoverConditions conditions) {
+public record PrimaryDowntime(FailoverConditions conditions) {
 
     /** Multiplies the start timeout for an unconfirmed primary, which may hold writes that would be lost with it. */
     private static final int UNCONFIRMED_TIMEOUT_FACTOR = 3;
@@ -21,7 +21,7 @@ record PrimaryDowntime(FailoverConditions conditions) {
      * starting or a standby without a command to that effect. The server counts as running while any standby streams
      * from it. Without a fresh report, the stored value is kept.
      */
-    Optional<Instant> downSince() {
+    public Optional<Instant> downSince() {
         if (conditions.usesFenceHook() || conditions.isPrimaryBeingRestarted()) {
             return Optional.empty();
         }
@@ -51,7 +51,7 @@ record PrimaryDowntime(FailoverConditions conditions) {
     }
 
     /** Returns when the primary was last known to accept writes, according to its agent or the health checks. */
-    Instant outageStart() {
+    public Instant outageStart() {
         Optional<Duration> stalled = conditions.writesStalledFor(conditions.primary());
         Optional<NodeObservation> report = conditions.latestReport(conditions.primary());
         Instant reportedAt = now().minus(report.map(NodeObservation::age).orElse(Duration.ZERO));

@@ -1,7 +1,8 @@
-package dev.holdfast.failover.promotion;
+package dev.holdfast.failover.promotion.reconfiguration;
 
 import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.failover.promotion.model.NodeObservation.Sender;
+import dev.holdfast.failover.promotion.safety.FailoverConditions;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
 import dev.holdfast.model.postgres.Lsn;
@@ -21,10 +22,10 @@ import java.util.Set;
  * It is strengthened only after the stronger settings are in effect throughout the primary, and all writes acknowledged
  * under the old settings have reached enough standbys of the new ones.
  */
-record SyncQuorumPlanner(FailoverConditions conditions) {
+public record SyncQuorumPlanner(FailoverConditions conditions) {
 
     /** Returns the state after the next step toward the desired quorum; the same state if nothing has to change. */
-    PrimaryState nextPrimaryState() {
+    public PrimaryState nextPrimaryState() {
         PrimaryState primaryState = conditions.primaryState();
         Optional<NodeObservation> primary =
                 conditions.freshReportInEpoch(conditions.primary()).filter(NodeObservation::isPrimary);
@@ -66,10 +67,10 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
     }
 
     /** Returns why the primary cannot be configured to acknowledge commits without a standby. */
-    Optional<Rejection> degradeRejection() {
+    public Optional<Rejection> degradeRejection() {
         if (conditions.record().phase() == FailoverPhase.FENCING
                 || !conditions.primaryState().confirmed()) {
-            return OperatorRequestValidator.inProgressRejection(conditions);
+            return conditions.inProgressRejection();
         }
         if (conditions.freshReport(conditions.primary()).isEmpty()) {
             return Optional.of(new Rejection(
@@ -88,7 +89,7 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
     }
 
     /** Returns whether commits wait because too few synchronous standbys are connected to the primary. */
-    boolean lacksStandbys() {
+    public boolean lacksStandbys() {
         SyncQuorum desired = conditions.primaryState().desired();
         return senderReport()
                 .filter(sender -> desired.standbys().stream()
@@ -109,7 +110,7 @@ record SyncQuorumPlanner(FailoverConditions conditions) {
      * Returns the settings of a degraded primary. They are stored before PostgreSQL is reconfigured, which stops
      * automatic failover.
      */
-    PrimaryState degradedPrimaryState() {
+    public PrimaryState degradedPrimaryState() {
         return conditions
                 .primaryState()
                 .withSettings(
