@@ -28,7 +28,6 @@ tags:
   - {name: Backups, description: "Take and verify backups, and see which times are recoverable."}
   - {name: Restores, description: "Restore to a point in time, in place or as a new cluster."}
   - {name: Spares, description: Manage the spare nodes of N+1 clusters.}
-  - {name: Traffic, description: Inject faults and purge response caches.}
   - {name: Routing controls, description: Turn traffic to a region on or off.}
   - {name: Safety rules, description: Restrict changes to routing controls.}
   - {name: Evacuations, description: "Move traffic and primaries out of a region, and fail back."}

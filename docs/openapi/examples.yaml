@@ -136,9 +136,6 @@ operations:
   getSpareStatus: {path: {id: pool}}
   resumeSpareActivation: {path: {id: pool}}
 
-  injectFault:
-    body: {delay: 200ms, percent: 10, for: 1m}
-
   setRegionRoutingControl:
     body: {state: "ON", reason: Maintenance completed}
   setClusterRoutingControl:

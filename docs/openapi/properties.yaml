@@ -683,20 +683,6 @@ FailoverRequest:
   reason: Reason, recorded in the journal.
   epoch: Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
 
-Fault:
-  delay: Delay added to each affected request.
-  abort: HTTP status returned instead of forwarding the request.
-  percent: Percentage of requests affected.
-  from: Start time.
-  until: Expiry time.
-  by: User who injected the fault.
-
-FaultRequest:
-  delay: Delay added to each affected request, up to `1m`. Set `delay`, `abort` or both.
-  abort: HTTP status from 400 to 599, returned instead of forwarding the request.
-  percent: Percentage of requests affected. Defaults to `100`.
-  for: Duration of the fault, from `1s` to `24h`. Required.
-
 FencingToken:
   epoch: Fencing epoch.
   step: Counter that increases with each change of the primary state, across epochs.
@@ -1692,7 +1678,6 @@ StatusViewClusterStatus:
   panic: Whether so few nodes are available that this gateway routes to all of them, regardless of health.
   primary: Primary state of an active-passive cluster.
   spares: Spare state of an N+1 cluster.
-  fault: Injected fault, which may have expired.
   lostDependency: >-
     Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks.
   members: Nodes, sorted by ID.

@@ -3,13 +3,11 @@ package dev.holdfast.gateway;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.cache.CacheLimits;
 import dev.holdfast.gateway.cache.ResponseCache;
-import dev.holdfast.gateway.fault.FaultInjection;
 import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.gateway.mirror.MirrorStage;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
-import dev.holdfast.gateway.settings.RoleSettings;
 import dev.holdfast.gateway.stage.StageClocks;
 import dev.holdfast.model.state.ClusterState;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,10 +20,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 import reactor.core.scheduler.Schedulers;
 
-/**
- * Configures the request processing stages, in order. Fault injection follows the cache, so that the cache masks
- * injected faults as it does real ones. Mirroring is last, so that it copies what the nodes receive.
- */
+/** Configures the request processing stages, in order. Mirroring is last, so that it copies what the nodes receive. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CacheLimits.class)
 public class StageConfiguration {
@@ -47,17 +42,8 @@ public class StageConfiguration {
         return subscribe(feed, new ResponseCache(limits, settings.parseTrustedProxies(), clocks, meters, registry));
     }
 
-    /** A global gateway injects no faults, because the regional gateways already do. */
     @Bean
     @Order(2)
-    FaultInjection faultInjection(
-            StageClocks clocks, MeterRegistry registry, RoutingFeedClient feed, RoleSettings role) {
-        FaultInjection faults = new FaultInjection(clocks, StageConfiguration::randomPercentile, registry);
-        return role.isGlobal() ? faults : subscribe(feed, faults);
-    }
-
-    @Bean
-    @Order(3)
     MirrorStage mirror(RoutingTableHolder table, MeterRegistry registry) {
         return new MirrorStage(table, StageConfiguration::randomPercentile, Schedulers.parallel(), registry);
     }

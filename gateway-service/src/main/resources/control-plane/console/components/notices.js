@@ -44,7 +44,7 @@ export function systemNotices() {
         `,
       ),
     ...status.clusters.flatMap(outageNotices),
-    ...status.clusters.flatMap(trafficNotices),
+    ...status.clusters.flatMap(dependencyNotices),
   ].filter(Boolean);
   const rest = notices.splice(MAX_NOTICES);
   return rest.length === 0
@@ -76,21 +76,9 @@ function outageNotices({ id, primary, spares, down, panic }) {
   ];
 }
 
-function trafficNotices({ id, fault, lostDependency }) {
+function dependencyNotices({ id, lostDependency }) {
   const name = link("clusters", id);
-  const effects = [
-    fault?.delay && `delayed by ${fault.delay}`,
-    fault?.abort && `aborted with status ${fault.abort}`,
-  ].filter(Boolean);
   return [
-    Date.parse(fault?.until) > Date.now() &&
-      notice(
-        "warning",
-        html`
-          Fault injected by ${fault.by}: ${fault.percent}% of the requests to ${name} are ${effects.join(" and ")} until
-          ${formatTime(fault.until)}.
-        `,
-      ),
     lostDependency &&
       notice(
         "warning",

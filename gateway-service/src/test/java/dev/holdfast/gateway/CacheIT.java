@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.traffic.CacheSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -103,6 +105,21 @@ class CacheIT {
         HttpResponse<String> head = gateway.send(request().HEAD());
         assertThat(head.headers().firstValue("Content-Length")).contains("10");
         assertThat(TestNode.requestCount(nodes)).isEqualTo(2);
+    }
+
+    @Test
+    void doesNotServePurgedResponse() {
+        respondWith("max-age=60");
+        gateway.get(page);
+        assertThat(gateway.get(page).body()).isEqualTo("response 1");
+        gateway.store().change(change -> {
+            change.record(
+                    JournalEntry.of(EventType.CACHE_PURGED, "test", "purged").about(TestGateway.SHOP));
+            change.purgeCache(TestGateway.SHOP);
+            return change.revision();
+        });
+        gateway.awaitTable();
+        assertThat(gateway.get(page).body()).isEqualTo("response 2");
     }
 
     /** Nodes do not receive these headers, so their responses are the same. */

@@ -11,9 +11,7 @@ import dev.holdfast.model.topology.ClusterSettingsBuilder;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.CacheSettings;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Ejection;
-import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.model.traffic.Limits;
 import dev.holdfast.model.traffic.MirrorSettings;
 import dev.holdfast.model.traffic.Priority;
@@ -62,8 +60,7 @@ class FeatureCombinationsIT {
         STICKY_COOKIE,
         ROUTE,
         /** One node fails, which causes retries and its ejection. */
-        FAILING_NODE,
-        FAULT;
+        FAILING_NODE;
 
         ClusterSettingsBuilder applyTo(ClusterSettingsBuilder settings) {
             return switch (this) {
@@ -87,7 +84,6 @@ class FeatureCombinationsIT {
                             Optional.of(new RateLimit(1000, Duration.ofSeconds(1), 1000, Optional.empty())))));
                 case FAILING_NODE ->
                     settings.ejection(new Ejection(2, Duration.ofMinutes(1), Duration.ofMinutes(5), 50));
-                case FAULT -> settings;
             };
         }
     }
@@ -115,24 +111,6 @@ class FeatureCombinationsIT {
                         .map(other -> EnumSet.of(one, other)));
     }
 
-    /** Enables or disables a short delay on every request. */
-    private static void setFaultInjection(boolean fault) {
-        gateway.store().change(change -> {
-            change.record(JournalEntry.of(EventType.FAULT_INJECTED, "test", "requested")
-                    .about(TestGateway.SHOP));
-            Fault delay = new Fault(
-                    Optional.of(Duration.ofMillis(1)),
-                    Optional.empty(),
-                    100,
-                    change.now(),
-                    change.now().plus(Duration.ofHours(1)),
-                    "test");
-            ClusterTraffic stored =
-                    change.traffic(TestGateway.SHOP).orElseGet(() -> ClusterTraffic.none(TestGateway.SHOP));
-            return change.put(stored.withFault(fault ? Optional.of(delay) : Optional.empty()));
-        });
-        gateway.awaitTable();
-    }
 
     /** Ends the node's ejection. */
     @AfterEach
@@ -149,7 +127,6 @@ class FeatureCombinationsIT {
             declared = feature.applyTo(declared);
         }
         gateway.redeclare(declared.build());
-        setFaultInjection(features.contains(Feature.FAULT));
         NODES.forEach(node -> node.setBehavior((request, response) -> request.receive()
                 .then(response.header("Cache-Control", "max-age=60")
                         .sendString(Mono.just("page"))

@@ -142,13 +142,11 @@ CREATE TABLE failover_pause (
 COMMENT ON TABLE failover_pause IS
     'At most one row. While it exists, no automatic failover starts. Written by failover-service.';
 
-CREATE TABLE cluster_traffic (
+CREATE TABLE cache_purge (
     cluster_id text COLLATE "C" PRIMARY KEY REFERENCES cluster ON DELETE CASCADE,
-    fault jsonb,
-    cache_purged bigint NOT NULL CHECK (cache_purged >= 0),
-    version bigint NOT NULL CHECK (version > 0)
+    revision bigint NOT NULL CHECK (revision > 0)
 );
-COMMENT ON TABLE cluster_traffic IS 'Injected faults and cache purges. Written by region-service.';
+COMMENT ON TABLE cache_purge IS 'The last purge of the response cache of each cluster. Written by region-service.';
 
 CREATE TABLE routing_control (
     id text COLLATE "C" PRIMARY KEY,

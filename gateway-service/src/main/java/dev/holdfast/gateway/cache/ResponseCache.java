@@ -14,7 +14,6 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.traffic.CacheSettings;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
@@ -71,8 +70,7 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
         Map<ClusterId, Revision> before = purgeRevisions;
         Map<ClusterId, Revision> now = new HashMap<>();
         state.clusters()
-                .forEach((id, snapshot) -> now.put(
-                        id, snapshot.traffic().map(ClusterTraffic::cachePurged).orElse(Revision.NONE)));
+                .forEach((id, snapshot) -> now.put(id, snapshot.cachePurge().orElse(Revision.NONE)));
         purgeRevisions = Map.copyOf(now);
         before.forEach((id, purge) -> {
             if (!purge.equals(now.get(id))) {

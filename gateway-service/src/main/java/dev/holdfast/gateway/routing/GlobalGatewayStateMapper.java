@@ -72,7 +72,7 @@ public final class GlobalGatewayStateMapper {
                 snapshot.health(),
                 snapshot.primary(),
                 snapshot.spares(),
-                snapshot.traffic(),
+                snapshot.cachePurge(),
                 snapshot.off());
     }
 

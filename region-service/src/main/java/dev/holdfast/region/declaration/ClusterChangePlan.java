@@ -109,7 +109,7 @@ public record ClusterChangePlan(
                 current.health(),
                 current.primary(),
                 current.spares(),
-                current.traffic(),
+                current.cachePurge(),
                 current.off());
     }
 

@@ -31,7 +31,7 @@ final class CurrentHealth {
                 health,
                 snapshot.primary(),
                 snapshot.spares(),
-                snapshot.traffic(),
+                snapshot.cachePurge(),
                 snapshot.off());
     }
 }

@@ -17,9 +17,6 @@ public final class RequiredScope {
     /** Matches the whole path, so that a node or cluster with one of these names does not match. */
     private static final Pattern NODE_OPERATION_PATHS = Pattern.compile("/api/v1/nodes/[^/]+/(admin-state|heartbeat)");
 
-    /** Fault injection for drills. A cache purge is a POST and requires the same scope. */
-    private static final Pattern FAULT_PATH = Pattern.compile("/api/v1/clusters/[^/]+/fault");
-
     /** Setting an existing control or switch, as opposed to declaring one. */
     private static final Pattern SWITCH_PATHS =
             Pattern.compile("/api/v1/(routing-controls(/.*)?|safety-rules/[^/]+/master-switch)");
@@ -45,8 +42,8 @@ public final class RequiredScope {
     /**
      * Returns the scope that a request requires unless the caller has a scope that lists it; empty if it is public.
      *
-     * <p>Reads require READ. Commands (POST), node admin states and heartbeats, fault injection, silences, routing controls and
-     * master switches require OPERATE. Restores and all other changes require ADMIN. People cannot command agents directly.
+     * <p>Reads require READ. Commands (POST), node admin states and heartbeats, silences, routing controls and master
+     * switches require OPERATE. Restores and all other changes require ADMIN. People cannot command agents directly.
      */
     public static Optional<Scope> of(String method, String rawPath) {
         String path = decode(rawPath);
@@ -69,7 +66,6 @@ public final class RequiredScope {
         if (method.equals("POST")
                 || (method.equals("PUT") && NODE_OPERATION_PATHS.matcher(path).matches())
                 || path.startsWith("/api/v1/silences/")
-                || FAULT_PATH.matcher(path).matches()
                 || SWITCH_PATHS.matcher(path).matches()) {
             return Optional.of(Scope.OPERATE);
         }

@@ -114,10 +114,6 @@ public enum EventType implements JournalEventType {
     /** Fewer nodes are serving than required, and no spare is available. */
     SPARES_EXHAUSTED,
     SPARES_SUFFICIENT,
-    /** For a drill, gateways temporarily delay or abort a percentage of a cluster's requests. */
-    FAULT_INJECTED,
-    /** An operator ended an injected fault before it expired. */
-    FAULT_ENDED,
     /** Gateways must discard the cached responses of a cluster. */
     CACHE_PURGED,
     /** Traffic to a region, or to a cluster's nodes in a region, was enabled or disabled. */

@@ -18,7 +18,6 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Route;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +86,8 @@ public record ClusterState(
      * A cluster with its nodes, ordered by ID, and their health. Nodes without a verdict have no entry in
      * {@code health}. Methods that take a node expect a node of this cluster.
      *
+     * @param cachePurge the revision of the last purge of the response cache; gateways serve no cached response that
+     *     was requested before they saw it
      * @param off the regions in which routing controls have disabled traffic to the cluster's nodes
      */
     public record ClusterSnapshot(
@@ -95,7 +96,7 @@ public record ClusterState(
             Map<NodeId, NodeHealth> health,
             Optional<ClusterPrimary> primary,
             Optional<ClusterSpares> spares,
-            Optional<ClusterTraffic> traffic,
+            Optional<Revision> cachePurge,
             Set<RegionId> off) {
 
         /** The share of a healthy node with weight 1. Weights are integers, so they are scaled to allow fractions. */
@@ -114,22 +115,22 @@ public record ClusterState(
         }
 
         public ClusterSnapshot with(Optional<ClusterSpares> known) {
-            return new ClusterSnapshot(cluster, nodes, health, primary, known, traffic, off);
+            return new ClusterSnapshot(cluster, nodes, health, primary, known, cachePurge, off);
         }
 
         /** Returns a copy that contains only the given nodes. */
         public ClusterSnapshot withNodes(List<Node> subset) {
-            return new ClusterSnapshot(cluster, subset, health, primary, spares, traffic, off);
+            return new ClusterSnapshot(cluster, subset, health, primary, spares, cachePurge, off);
         }
 
-        public ClusterSnapshot withTraffic(Optional<ClusterTraffic> newTraffic) {
-            return new ClusterSnapshot(cluster, nodes, health, primary, spares, newTraffic, off);
+        public ClusterSnapshot withCachePurge(Optional<Revision> purge) {
+            return new ClusterSnapshot(cluster, nodes, health, primary, spares, purge, off);
         }
 
         public ClusterSnapshot withDisabledRegions(Set<RegionId> regions) {
             return regions.equals(off)
                     ? this
-                    : new ClusterSnapshot(cluster, nodes, health, primary, spares, traffic, regions);
+                    : new ClusterSnapshot(cluster, nodes, health, primary, spares, cachePurge, regions);
         }
 
         /**

@@ -53,8 +53,6 @@ class ApiAccessIT {
     private static final Set<String> OPERATE_BESIDES_POST = Set.of(
             "setNodeAdminState",
             "sendNodeHeartbeat",
-            "injectFault",
-            "removeInjectedFault",
             "setSeveralRoutingControls",
             "setRegionRoutingControl",
             "setClusterRoutingControl",

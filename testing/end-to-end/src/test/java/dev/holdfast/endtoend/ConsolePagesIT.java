@@ -202,14 +202,13 @@ class ConsolePagesIT {
 
     @Test
     @Tag("system")
-    void showsSparesPanicAndFaults() throws IOException {
+    void showsSparesPanicAndLostDependency() throws IOException {
         control.respond("/failovers", 200, """
                 {"items": [{"id": "web-1", "cluster": "web", "state": "COMPLETED", "kind": "SPARE_ACTIVATION", "revisions": [],
                   "formerPrimary": "web-1", "primary": "web-4", "startedAt": "2026-01-01T10:00:00Z", "endedAt": "2026-01-01T10:00:09Z"}]}""");
         control.respond("/clusters/web", 200, "{\"declaration\": {\"routes\": []}}");
         control.publishStatus(FakeStatus.of("", FakeStatus.application("web", 5, """
                 "panic": true, "lostDependency": "orders",
-                "fault": {"abort": 503, "percent": 10, "by": "ann", "until": "2999-01-01T00:00:00Z"},
                 "spares": {"epoch": 2, "shortfall": 1,
                   "active": [{"spare": "web-4", "replacedNode": "web-1", "since": "2026-01-01T10:00:00Z"}],
                   "activating": [{"spare": "web-5", "replacedNode": "web-2", "blocked": "FENCE of web-2: 503"}]},""")));
@@ -222,8 +221,7 @@ class ConsolePagesIT {
                         "web-5 is being activated in place of web-2, but is blocked: FENCE of web-2: 503.",
                         "Cluster web has too few nodes",
                         "Cluster web is in panic mode",
-                        "Cluster web depends on orders, which is down",
-                        "10% of the requests to web are aborted with status 503");
+                        "Cluster web depends on orders, which is down");
     }
 
     @Test

@@ -18,7 +18,6 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -111,7 +110,6 @@ final class StatusProjection {
                 panic,
                 PrimaryStatus.of(snapshot),
                 SparesStatus.of(snapshot),
-                snapshot.traffic().flatMap(ClusterTraffic::fault),
                 state.unavailableDependencyOf(id),
                 nodes);
     }

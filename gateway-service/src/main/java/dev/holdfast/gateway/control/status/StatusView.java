@@ -11,7 +11,6 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.NodeRole;
-import dev.holdfast.model.traffic.Fault;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +79,6 @@ public record StatusView(
      * @param panic whether so few nodes are available that this gateway routes to all of them
      * @param primary the primary of an active-passive cluster, if known
      * @param spares the spares of an N+1 cluster
-     * @param fault the injected fault, which may already have expired
      * @param lostDependency a dependency that is down; while it is, failed checks do not mark nodes unhealthy
      * @param members sorted by ID
      */
@@ -93,7 +91,6 @@ public record StatusView(
             boolean panic,
             Optional<PrimaryStatus> primary,
             Optional<SparesStatus> spares,
-            Optional<Fault> fault,
             Optional<ClusterId> lostDependency,
             List<NodeStatus> members) {
 
@@ -103,7 +100,7 @@ public record StatusView(
 
         ClusterStatus withMembers(List<NodeStatus> newMembers) {
             return new ClusterStatus(
-                    id, nodes, healthy, takingTraffic, down, panic, primary, spares, fault, lostDependency, newMembers);
+                    id, nodes, healthy, takingTraffic, down, panic, primary, spares, lostDependency, newMembers);
         }
     }
 

@@ -29,7 +29,6 @@ class UpstreamServiceTest {
         "/api/v1/safety-rules/two-regions/master-switch, REGION",
         "/api/v1/clusters, REGION",
         "/api/v1/clusters/shop, REGION",
-        "/api/v1/clusters/shop/fault, REGION",
         "/api/v1/clusters/shop/cache/purge, REGION",
         "/api/v1/clusters/shop/rolling-restart, FAILOVER",
         "/api/v1/clusters/shop/publication, FAILOVER",

@@ -31,11 +31,8 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
-import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.store.ClusterStateStore;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -227,21 +224,6 @@ final class StatusFixtures {
             change.record(JournalEntry.of(EventType.ROUTING_CONTROL_CHANGED, "test", "off")
                     .about(EU));
             return change.put(StoreFixtures.disabledControl(EU.value()));
-        });
-    }
-
-    static void injectFault(ClusterStateStore store) {
-        Fault fault = new Fault(
-                Optional.of(Duration.ofMillis(200)),
-                Optional.of(503),
-                10,
-                HEALTHY_SINCE,
-                HEALTHY_SINCE.plus(Duration.ofHours(1)),
-                "ann");
-        store.change(change -> {
-            change.record(JournalEntry.of(EventType.FAULT_INJECTED, "test", "injected")
-                    .about(SHOP));
-            return change.put(ClusterTraffic.none(SHOP).withFault(Optional.of(fault)));
         });
     }
 

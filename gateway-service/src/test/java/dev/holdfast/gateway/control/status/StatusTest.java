@@ -204,13 +204,6 @@ class StatusTest {
                 {"clusters": [{"id": "orders"}, {"id": "shop", "lostDependency": "orders"}]}""");
     }
 
-    @Test
-    void showsInjectedFault() {
-        StatusFixtures.injectFault(store);
-        await().until(() -> status().contains("\"fault\""));
-        client.get().uri("/api/v1/status").exchange().expectBody().json("""
-                {"clusters": [{"id": "shop", "fault": {"delay": "200ms", "abort": 503, "percent": 10, "by": "ann"}}]}""");
-    }
 
     @Test
     void showsThatARegionIsOff() {

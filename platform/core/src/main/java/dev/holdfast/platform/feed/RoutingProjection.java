@@ -52,7 +52,7 @@ final class RoutingProjection {
                 stored.health(),
                 stored.primary().map(RoutingProjection::primary),
                 stored.spares().map(RoutingProjection::spares),
-                stored.traffic(),
+                stored.cachePurge(),
                 stored.off());
     }
 

@@ -13,7 +13,6 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -273,7 +272,7 @@ public final class ClusterStateReplica implements AutoCloseable {
         Map<NodeId, NodeHealth> health = index(view.health(), NodeHealth::node);
         Map<ClusterId, ClusterPrimary> primaries = index(view.primaries(), ClusterPrimary::cluster);
         Map<ClusterId, ClusterSpares> spares = index(view.spares(), ClusterSpares::cluster);
-        Map<ClusterId, ClusterTraffic> traffic = index(view.traffic(), ClusterTraffic::cluster);
+        Map<ClusterId, Revision> cachePurges = view.cachePurges();
         Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>();
         for (Cluster cluster : view.clusters()) {
             ClusterId id = cluster.id();
@@ -285,7 +284,7 @@ public final class ClusterStateReplica implements AutoCloseable {
             ClusterSnapshot snapshot = ClusterSnapshot.of(
                             cluster, members, verdicts, Optional.ofNullable(primaries.get(id)))
                     .with(Optional.ofNullable(spares.get(id)))
-                    .withTraffic(Optional.ofNullable(traffic.get(id)));
+                    .withCachePurge(Optional.ofNullable(cachePurges.get(id)));
             clusters.put(id, snapshot);
         }
         return new ClusterState(

@@ -15,7 +15,6 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.operation.Operation;
 import java.util.Collection;
 import java.util.List;
@@ -75,8 +74,8 @@ public interface StateChange extends StateView {
     /** Stores the value. Its cluster must exist. */
     ClusterSpares put(ClusterSpares spares);
 
-    /** Stores the value. Its cluster must exist. */
-    ClusterTraffic put(ClusterTraffic traffic);
+    /** Stores the revision of the last recorded event as the cluster's cache purge. The cluster must exist. */
+    void purgeCache(ClusterId cluster);
 
     GlobalPause put(GlobalPause pause);
 

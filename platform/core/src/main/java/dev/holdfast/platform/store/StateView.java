@@ -19,13 +19,13 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -80,10 +80,10 @@ public interface StateView {
 
     Optional<ClusterSpares> spares(ClusterId cluster);
 
-    /** Returns the injected faults and cache purges of all clusters that have had any. */
-    List<ClusterTraffic> traffic();
+    /** Returns the revision of the last cache purge of each cluster that has had one. */
+    Map<ClusterId, Revision> cachePurges();
 
-    Optional<ClusterTraffic> traffic(ClusterId cluster);
+    Optional<Revision> cachePurge(ClusterId cluster);
 
     Optional<GlobalPause> globalPause();
 
@@ -165,6 +165,6 @@ public interface StateView {
     default ClusterSnapshot clusterSnapshotWithoutControls(Cluster cluster) {
         return ClusterSnapshot.of(cluster, nodesOf(cluster.id()), healthOf(cluster.id()), primary(cluster.id()))
                 .with(spares(cluster.id()))
-                .withTraffic(traffic(cluster.id()));
+                .withCachePurge(cachePurge(cluster.id()));
     }
 }

@@ -30,8 +30,6 @@ import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeRole;
-import dev.holdfast.model.traffic.ClusterTraffic;
-import dev.holdfast.model.traffic.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -137,35 +135,22 @@ abstract class ClusterPrimaryContract extends ImportContract {
     }
 
     @Test
-    void trafficStateRoundTripsAndIsDeletedWithCluster() {
+    void cachePurgeIsReplacedAndIsDeletedWithCluster() {
         putTopology();
-        Fault fault = new Fault(
-                Optional.of(Duration.ofMillis(200)),
-                Optional.of(503),
-                10,
-                SOME_TIME,
-                SOME_TIME.plus(Duration.ofHours(1)),
-                "me");
-        ClusterTraffic stored = store.change(change -> {
-            Revision purge = change.record(entry(EventType.FAULT_INJECTED));
-            return change.put(
-                    ClusterTraffic.none(SHOP).withFault(Optional.of(fault)).withCachePurged(purge));
-        });
-        assertThat(stored.version()).isEqualTo(revision());
-        assertThat(list(view -> view.traffic())).containsExactly(stored);
-        assertThat(store.<Optional<ClusterTraffic>>read(view -> view.traffic(SHOP)))
-                .contains(stored);
-        assertThat(stored.fault()).contains(fault);
-        assertThatThrownBy(() -> change(change -> {
-                    change.record(entry(EventType.FAULT_ENDED));
-                    change.put(ClusterTraffic.none(SHOP));
-                }))
-                .isInstanceOf(StaleVersionException.class);
+        for (int i = 0; i < 2; i++) {
+            change(change -> {
+                change.record(entry(EventType.CACHE_PURGED));
+                change.purgeCache(SHOP);
+            });
+            assertThat(store.<Optional<Revision>>read(view -> view.cachePurge(SHOP)))
+                    .contains(revision());
+            assertThat(store.read(StateView::cachePurges)).isEqualTo(Map.of(SHOP, revision()));
+        }
         change(change -> {
             change.record(entry(EventType.CLUSTER_DELETED));
             change.delete(SHOP);
         });
-        assertThat(list(view -> view.traffic())).isEmpty();
+        assertThat(store.read(StateView::cachePurges)).isEmpty();
     }
 
     @Test

@@ -27,7 +27,7 @@ class PostgresStoreIT extends ClusterStateStoreContract {
 
     @Override
     protected StoreComponents resetStore() {
-        execute("TRUNCATE region, zone, cluster, cluster_primary, cluster_spares, cluster_traffic, routing_control,"
+        execute("TRUNCATE region, zone, cluster, cluster_primary, cluster_spares, cache_purge, routing_control,"
                 + " resource, node, node_health,"
                 + " node_heartbeat, observer, observer_isolation, opinion, observation, operation, lease,"
                 + " operation_schedule,"

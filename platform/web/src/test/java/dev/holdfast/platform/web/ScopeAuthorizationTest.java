@@ -134,9 +134,8 @@ class ScopeAuthorizationTest {
                         .toList();
             case OPERATE ->
                 withoutAdmin.stream()
-                        .filter(
-                                operation -> operation.matches(
-                                        "(GET|POST) .*|.*/(admin-state|heartbeat|fault|master-switch|routing-controls.*|silences/x)"))
+                        .filter(operation -> operation.matches(
+                                "(GET|POST) .*|.*/(admin-state|heartbeat|master-switch|routing-controls.*|silences/x)"))
                         .toList();
             case ADMIN -> forPeople;
             case METRICS -> List.of("GET /actuator/prometheus");

@@ -17,7 +17,6 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
@@ -289,12 +288,8 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public ClusterTraffic put(ClusterTraffic traffic) {
-        Optional<ClusterTraffic> stored = traffic(traffic.cluster());
-        requireVersion("traffic of " + traffic.cluster(), stored.map(ClusterTraffic::version), traffic.version());
-        ClusterTrafficRow row = new ClusterTrafficRow(traffic.withVersion(latest));
-        write(stored.isPresent(), row);
-        return row.toTraffic();
+    public void purgeCache(ClusterId cluster) {
+        write(cachePurge(cluster).isPresent(), new CachePurgeRow(cluster, latest));
     }
 
     @Override

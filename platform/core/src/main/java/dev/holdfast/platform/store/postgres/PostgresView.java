@@ -16,7 +16,6 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
@@ -202,13 +201,15 @@ class PostgresView implements StateView {
     }
 
     @Override
-    public List<ClusterTraffic> traffic() {
-        return map(tables.traffic().findAllByOrderByCluster(), ClusterTrafficRow::toTraffic);
+    public Map<ClusterId, Revision> cachePurges() {
+        return tables.cachePurges().findAll().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        row -> new ClusterId(row.cluster), row -> new Revision(row.revision)));
     }
 
     @Override
-    public Optional<ClusterTraffic> traffic(ClusterId cluster) {
-        return find(ClusterTrafficRow.class, cluster.value()).map(ClusterTrafficRow::toTraffic);
+    public Optional<Revision> cachePurge(ClusterId cluster) {
+        return find(CachePurgeRow.class, cluster.value()).map(row -> new Revision(row.revision));
     }
 
     @Override

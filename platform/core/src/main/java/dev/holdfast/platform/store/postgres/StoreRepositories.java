@@ -17,5 +17,5 @@ record StoreRepositories(
         OperationRow.Queries operations,
         ClusterPrimaryRow.Queries primaries,
         ClusterSparesRow.Queries spares,
-        ClusterTrafficRow.Queries traffic,
+        CachePurgeRow.Queries cachePurges,
         ResourceRow.Queries resources) {}

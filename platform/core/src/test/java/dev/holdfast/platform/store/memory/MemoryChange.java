@@ -18,7 +18,6 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
@@ -107,7 +106,7 @@ final class MemoryChange extends MemoryView implements StateChange {
         nodesOf(cluster).forEach(node -> delete(node.id()));
         tables().primaries.remove(cluster);
         tables().spares.remove(cluster);
-        tables().traffic.remove(cluster);
+        tables().cachePurges.remove(cluster);
         tables().routingControls.keySet().removeIf(control -> control.cluster().equals(Optional.of(cluster)));
         deleteMatching(resource -> resource.cluster().equals(Optional.of(cluster)));
         tables().clusters.remove(cluster);
@@ -168,15 +167,9 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public ClusterTraffic put(ClusterTraffic traffic) {
-        requireVersion(
-                "traffic of " + traffic.cluster(),
-                traffic(traffic.cluster()).map(ClusterTraffic::version),
-                traffic.version());
-        require(cluster(traffic.cluster()).isPresent(), "cluster " + traffic.cluster() + " does not exist");
-        ClusterTraffic stored = traffic.withVersion(revision());
-        tables().traffic.put(stored.cluster(), stored);
-        return stored;
+    public void purgeCache(ClusterId cluster) {
+        require(cluster(cluster).isPresent(), "cluster " + cluster + " does not exist");
+        tables().cachePurges.put(cluster, revision());
     }
 
     @Override

@@ -20,7 +20,6 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
@@ -166,13 +165,13 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
-    public List<ClusterTraffic> traffic() {
-        return List.copyOf(tables().traffic.values());
+    public Map<ClusterId, Revision> cachePurges() {
+        return Map.copyOf(tables().cachePurges);
     }
 
     @Override
-    public Optional<ClusterTraffic> traffic(ClusterId cluster) {
-        return Optional.ofNullable(tables().traffic.get(cluster));
+    public Optional<Revision> cachePurge(ClusterId cluster) {
+        return Optional.ofNullable(tables().cachePurges.get(cluster));
     }
 
     @Override

@@ -17,7 +17,6 @@ import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.ResourceType;
@@ -43,7 +42,7 @@ final class Tables {
     final NavigableMap<NodeId, NodeHealth> health = new TreeMap<>();
     final NavigableMap<ClusterId, ClusterPrimary> primaries = new TreeMap<>();
     final NavigableMap<ClusterId, ClusterSpares> spares = new TreeMap<>();
-    final NavigableMap<ClusterId, ClusterTraffic> traffic = new TreeMap<>();
+    final NavigableMap<ClusterId, Revision> cachePurges = new TreeMap<>();
     Optional<GlobalPause> globalPause = Optional.empty();
     final NavigableMap<RoutingControlId, RoutingControl> routingControls = new TreeMap<>();
     final Map<ResourceType.Id, Resource> resources = new HashMap<>();
@@ -90,7 +89,7 @@ final class Tables {
         copy.health.putAll(health);
         copy.primaries.putAll(primaries);
         copy.spares.putAll(spares);
-        copy.traffic.putAll(traffic);
+        copy.cachePurges.putAll(cachePurges);
         copy.globalPause = globalPause;
         copy.routingControls.putAll(routingControls);
         copy.resources.putAll(resources);

@@ -11,7 +11,6 @@ import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
-import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,6 @@ class StoreFormatsTest {
                 Map.of(
                         "cluster.settings", ClusterSettings.class,
                         "node.failover", FailoverTraits.class,
-                        "cluster_traffic.fault", Fault.class,
                         "routing_control.control", RoutingControl.class));
     }
 

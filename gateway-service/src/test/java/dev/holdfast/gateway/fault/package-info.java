@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.gateway.fault;
-
-import org.jspecify.annotations.NullMarked;
