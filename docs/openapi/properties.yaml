@@ -705,7 +705,6 @@ GatewayClusterView:
   cluster: Cluster ID.
   outstanding: Number of in-flight requests.
   limit: Current limit on in-flight requests. Absent if unlimited.
-  overloaded: Whether the adaptive concurrency limit is in effect.
   panic: Whether so few nodes are available that this gateway routes to all of them, regardless of health.
 
 GatewayNodeView:
@@ -862,7 +861,6 @@ JournalEventView:
 Limits:
   nodeRequests: Maximum in-flight requests per node. Unlimited by default.
   clusterRequests: Maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default.
-  adaptive: Whether to limit concurrency automatically when requests queue up. Defaults to `false`.
   bodySize: Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting.
   streamIdleTimeout: Idle timeout while reading a response body. Defaults to no cluster-specific limit.
   nodeRate: >-

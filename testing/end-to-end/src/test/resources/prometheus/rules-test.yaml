@@ -152,7 +152,7 @@ tests:
         values: 0+900x20
       - series: holdfast_gateway_requests_seconds_count{installation="a", job="holdfast-gateway", instance="g1", cluster="shop", outcome="rejected"}
         values: 0+100x20
-      - series: holdfast_gateway_rejections_total{installation="a", job="holdfast-gateway", instance="g1", cluster="shop", reason="overload"}
+      - series: holdfast_gateway_rejections_total{installation="a", job="holdfast-gateway", instance="g1", cluster="shop", reason="cluster-limit"}
         values: 0+100x20
       - series: holdfast_gateway_requests_seconds_count{installation="a", job="holdfast-gateway", instance="g1", cluster="bank", outcome="rejected"}
         values: 0+100x20

@@ -99,8 +99,8 @@ public class DataPlane {
     }
 
     @Bean
-    AdmissionFilter admissionFilter(NanoClock nanoClock) {
-        return new AdmissionFilter(nanoClock);
+    AdmissionFilter admissionFilter() {
+        return new AdmissionFilter();
     }
 
     /** Runs before the cache, so that rate limits also apply to cached responses. */

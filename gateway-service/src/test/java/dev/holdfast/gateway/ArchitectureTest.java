@@ -48,8 +48,6 @@ class ArchitectureTest {
             .or()
             .haveSimpleName("RegionRanking")
             .or()
-            .haveSimpleName("AdaptiveConcurrencyLimit")
-            .or()
             .haveSimpleName("NodeConcurrencyLimit")
             .should()
             .onlyDependOnClassesThat()

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.ClusterSettingsBuilder;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
@@ -45,7 +43,7 @@ class FeatureCombinationsIT {
     /** More requests than the limits below allow concurrently, so that a leaked in-flight count is detected. */
     private static final int PAGES = 5;
 
-    private static final Limits LIMITS = new Limits(Optional.of(2), Optional.of(3), true);
+    private static final Limits LIMITS = new Limits(Optional.of(2), Optional.of(3));
 
     private static final List<TestNode> NODES = List.of(new TestNode("node-1"), new TestNode("node-2"));
     private static final TestNode MIRROR_NODE = new TestNode("next-1");
@@ -110,7 +108,6 @@ class FeatureCombinationsIT {
                         .filter(other -> other.compareTo(one) > 0)
                         .map(other -> EnumSet.of(one, other)));
     }
-
 
     /** Ends the node's ejection. */
     @AfterEach

@@ -268,7 +268,7 @@ class GlobalGatewayIT {
         Sinks.Empty<Void> released = Sinks.empty();
         inEu.setBehavior(
                 (request, response) -> response.sendString(released.asMono().then(Mono.just("late"))));
-        limitShop(new Limits(Optional.empty(), Optional.of(1), false));
+        limitShop(new Limits(Optional.empty(), Optional.of(1)));
         CompletableFuture<HttpResponse<String>> held = global.client()
                 .sendAsync(
                         HttpRequest.newBuilder(global.url("/"))

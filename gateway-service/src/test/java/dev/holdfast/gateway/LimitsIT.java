@@ -35,7 +35,7 @@ import reactor.core.publisher.Mono;
 /** Tests, through a complete gateway, that excess requests are rejected and degraded nodes are ejected. */
 class LimitsIT {
 
-    private static final Limits TWO_PER_NODE = new Limits(Optional.of(2), Optional.empty(), false);
+    private static final Limits TWO_PER_NODE = new Limits(Optional.of(2), Optional.empty());
 
     private static List<TestNode> nodes = List.of();
     private static TestGateway gateway;
@@ -156,7 +156,7 @@ class LimitsIT {
 
     @Test
     void rejectsLowPrioritiesFirstAtClusterLimit() {
-        Limits limits = new Limits(Optional.empty(), Optional.of(4), false);
+        Limits limits = new Limits(Optional.empty(), Optional.of(4));
         gateway.redeclare(TestSettings.withLimits(
                 limits,
                 new Route("*", "/", Map.of(), Priority.HIGH, Optional.empty()),
@@ -210,15 +210,6 @@ class LimitsIT {
 
     private HttpResponse<String> send(String path, String header, String value) {
         return gateway.send(HttpRequest.newBuilder(gateway.url(path)).header(header, value));
-    }
-
-    @Test
-    void adaptiveLimitRejectsNothingUnderNormalLoad() {
-        gateway.redeclare(TestSettings.withLimits(new Limits(Optional.empty(), Optional.empty(), true)));
-        try (LoadGenerator load = new LoadGenerator(gateway, 16)) {
-            load.awaitResponses(500);
-            assertThat(load.stop()).containsOnlyKeys("200");
-        }
     }
 
     @Test

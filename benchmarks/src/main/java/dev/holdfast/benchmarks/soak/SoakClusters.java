@@ -42,7 +42,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
     /** Uses response caching and request mirroring. */
     static final String PAGES = "pages";
 
-    /** Uses sticky sessions and an adaptive concurrency limit. */
+    /** Uses sticky sessions and concurrency limits. */
     static final String SHOP = "shop";
 
     /** Uses HTTP/2 to the nodes. */
@@ -72,7 +72,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
                                 false,
                                 Duration.ofSeconds(5),
                                 Optional.of(new StickyCookie("place", Optional.empty()))))
-                        .limits(new Limits(Optional.of(1000), Optional.empty(), true))
+                        .limits(new Limits(Optional.of(1000), Optional.of(10_000)))
                         .build());
         declare(
                 STREAMS,

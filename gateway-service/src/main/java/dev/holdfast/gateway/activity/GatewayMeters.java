@@ -166,8 +166,7 @@ public final class GatewayMeters {
                 .computeIfAbsent(
                         new RejectionKey(cluster, reason),
                         rejection -> Counter.builder("holdfast.gateway.rejections")
-                                .description("Requests rejected by a limit. Reasons: rate, node-limit,"
-                                        + " cluster-limit, overload")
+                                .description("Requests rejected by a limit. Reasons: rate, node-limit, cluster-limit")
                                 .tag("cluster", cluster.value())
                                 .tag("reason", reason)
                                 .register(registry))

@@ -31,11 +31,7 @@ public final class ClusterForwardingRegistry {
                 new ClusterLoadBalancer(cluster, context),
                 new RetryBudget(context.nanoClock()),
                 new HedgeDelayEstimator(),
-                new AdmissionController(cluster, context.nanoClock().getAsLong()));
-    }
-
-    public AdmissionController admission(ClusterId cluster) {
-        return of(cluster).admission();
+                new AdmissionController());
     }
 
     /** Returns whether so few of the cluster's nodes are available that requests are spread over all of them. */

@@ -23,8 +23,7 @@ public final class RequestRejectedException extends ProblemException {
     public enum Reason {
         RATE("rate"),
         NODE_LIMIT("node-limit"),
-        CLUSTER_LIMIT("cluster-limit"),
-        OVERLOAD("overload");
+        CLUSTER_LIMIT("cluster-limit");
 
         private final String tag;
 

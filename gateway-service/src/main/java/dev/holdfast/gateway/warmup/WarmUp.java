@@ -169,7 +169,7 @@ public final class WarmUp implements SmartLifecycle {
         FilteringWebHandler filters = new FilteringWebHandler(
                 List.of(
                         new RequestLifecycleFilter(recorder, meters, nanoClock),
-                        new AdmissionFilter(nanoClock),
+                        new AdmissionFilter(),
                         responseWriter,
                         new ForwardingFilter(table, nodes, recorder, client, probes, meters, nanoClock)),
                 true);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeConcurrencyLimitTest {
 
-    private static final Limits TWO = new Limits(Optional.of(2), Optional.empty(), false);
+    private static final Limits TWO = new Limits(Optional.of(2), Optional.empty());
 
     private final AtomicLong nanos = new AtomicLong();
     private final OutlierDetector outlierDetector = new OutlierDetector(() -> Instant.EPOCH, nanos::get);

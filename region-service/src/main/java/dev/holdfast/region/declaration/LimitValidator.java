@@ -29,10 +29,9 @@ final class LimitValidator {
                 continue;
             }
             String field = "routes[" + i + "].";
-            if (route.priority() != Priority.NORMAL && !limits.limitsClusterConcurrency()) {
+            if (route.priority() != Priority.NORMAL && limits.clusterRequests().isEmpty()) {
                 violations.add(
-                        field + "priority",
-                        "has no effect without a cluster-wide limit; set limits.clusterRequests or limits.adaptive");
+                        field + "priority", "has no effect without a cluster-wide limit; set limits.clusterRequests");
             }
             route.rateLimit()
                     .filter(LimitValidator::refillsTooSlowly)

@@ -281,7 +281,7 @@ class EvacuationReconcilerTest {
             change.record(entry(EventType.CLUSTER_DECLARED).about(SHOP));
             Cluster shop = change.cluster(SHOP).orElseThrow();
             Limits limits = new Limits(
-                    Optional.empty(), Optional.empty(), false, Optional.empty(), Optional.empty(), Optional.of(100));
+                    Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(100));
             return change.put(
                     new Cluster(SHOP, shop.settings().toBuilder().limits(limits).build(), shop.version()));
         });

@@ -35,12 +35,7 @@ class RegionLoadsTest {
         ClusterSettings settings = cluster("shop").settings().toBuilder()
                 .balancing(Balancing.DEFAULT.with(new RegionPreference(policy, List.of(EU, US, AP), Map.of())))
                 .limits(new Limits(
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(300)))
+                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(300)))
                 .build();
         List<Node> nodes = Stream.of(serving)
                 .map(region -> node(region, "shop", region, "a").withSynchronizedIn(Optional.of(0L)))

@@ -1,7 +1,5 @@
 package dev.holdfast.model.traffic;
 
-import static java.util.Objects.requireNonNullElse;
-
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
@@ -15,7 +13,6 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *
  * @param nodeRequests the limit for one node; a node at its limit is skipped; default: no limit
  * @param clusterRequests the limit for the whole cluster; default: no limit
- * @param adaptive whether a cluster limit is applied automatically while requests are queuing; default false
  * @param bodySize the maximum request body in bytes; larger requests are rejected with 413; default: the gateway's own
  *     setting, which is unlimited unless configured
  * @param streamIdleTimeout how long a node may send no data during a response, while the gateway is ready to read, before the
@@ -26,36 +23,23 @@ import org.hibernate.validator.constraints.time.DurationMin;
 public record Limits(
         Optional<@Min(1) @Max(1_000_000) Integer> nodeRequests,
         Optional<@Min(1) @Max(1_000_000) Integer> clusterRequests,
-        Boolean adaptive,
         Optional<@Min(1) Long> bodySize,
         Optional<@DurationMin(millis = 1) @DurationMax(hours = 24) Duration> streamIdleTimeout,
         Optional<@Min(1) @Max(1_000_000) Integer> nodeRate) {
 
-    public static final Limits NONE = new Limits(Optional.empty(), Optional.empty(), false);
-
-    public Limits {
-        adaptive = requireNonNullElse(adaptive, false);
-    }
+    public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
 
     /** Creates limits with an unknown node rate. */
     public Limits(
             Optional<Integer> nodeRequests,
             Optional<Integer> clusterRequests,
-            Boolean adaptive,
             Optional<Long> bodySize,
             Optional<Duration> streamIdleTimeout) {
-        this(nodeRequests, clusterRequests, adaptive, bodySize, streamIdleTimeout, Optional.empty());
+        this(nodeRequests, clusterRequests, bodySize, streamIdleTimeout, Optional.empty());
     }
 
     /** Creates limits on in-flight requests only. */
-    public Limits(Optional<Integer> nodeRequests, Optional<Integer> clusterRequests, Boolean adaptive) {
-        this(nodeRequests, clusterRequests, adaptive, Optional.empty(), Optional.empty());
-    }
-
-    /**
-     * Returns whether the cluster has a fixed or adaptive concurrency limit, without which priorities have no effect.
-     */
-    public boolean limitsClusterConcurrency() {
-        return adaptive || clusterRequests.isPresent();
+    public Limits(Optional<Integer> nodeRequests, Optional<Integer> clusterRequests) {
+        this(nodeRequests, clusterRequests, Optional.empty(), Optional.empty());
     }
 }

@@ -10,13 +10,10 @@ import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
-import dev.holdfast.gateway.overload.AdaptiveConcurrencyLimit;
-import dev.holdfast.gateway.overload.AdmissionController;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.traffic.Limits;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
@@ -105,13 +102,7 @@ final class GatewayClustersController {
         int outstanding = snapshot.nodes().stream()
                 .mapToInt(node -> activity.nodeView(node.id()).outstanding())
                 .sum();
-        Limits limits = snapshot.cluster().settings().limits();
-        AdmissionController admission = registry.admission(id);
         return new GatewayClusterView(
-                id,
-                outstanding,
-                Optional.of(admission.effectiveLimit(limits)).filter(limit -> limit != AdaptiveConcurrencyLimit.NONE),
-                admission.isOverloaded(limits),
-                registry.isInPanic(id));
+                id, outstanding, snapshot.cluster().settings().limits().clusterRequests(), registry.isInPanic(id));
     }
 }

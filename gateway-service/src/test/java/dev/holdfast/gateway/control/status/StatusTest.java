@@ -138,7 +138,7 @@ class StatusTest {
                 .exchange()
                 .expectBody()
                 .json("""
-                        {"cluster": "shop", "outstanding": 4, "overloaded": false, "panic": false}""");
+                        {"cluster": "shop", "outstanding": 4, "panic": false}""");
         client.get()
                 .uri("/api/v1/gateway/clusters/gone")
                 .exchange()
@@ -203,7 +203,6 @@ class StatusTest {
         client.get().uri("/api/v1/status").exchange().expectBody().json("""
                 {"clusters": [{"id": "orders"}, {"id": "shop", "lostDependency": "orders"}]}""");
     }
-
 
     @Test
     void showsThatARegionIsOff() {
