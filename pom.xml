@@ -45,7 +45,6 @@
     <reactor-bom.version>2025.0.9</reactor-bom.version>
     <netty.version>4.2.18.Final</netty.version>
     <spring-cloud.version>2025.1.2</spring-cloud.version>
-    <helm-java.version>0.0.17</helm-java.version>
     <spring-cloud-kubernetes.version>5.0.5</spring-cloud-kubernetes.version>
     <fabric8.version>7.4.0</fabric8.version>
     <springdoc.version>3.1.0</springdoc.version>
@@ -197,12 +196,6 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
-      </dependency>
-      <!-- Helm as a native library of about 30 MB, for the platform of the build. -->
-      <dependency>
-        <groupId>com.marcnuri.helm-java</groupId>
-        <artifactId>helm-java</artifactId>
-        <version>${helm-java.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>

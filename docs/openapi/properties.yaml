@@ -219,10 +219,6 @@ CertificateCheck:
   degradedBefore: Remaining certificate lifetime below which the check is degraded. Disabled by default.
   failedBefore: Remaining certificate lifetime below which the check fails. Disabled by default.
 
-Chart:
-  archive: Packaged chart (`.tgz`).
-  values: Overrides of the chart's values. They are shown as `***`. Defaults to none.
-
 ClusterDeclaration:
   id: Cluster ID. Optional; must match the path.
   redundancy: >-
@@ -1356,7 +1352,6 @@ Release:
     containers.
   environment: Environment variables. `PORT` is set automatically. Values are shown as `***`. Defaults to none.
   container: Container to run in Kubernetes.
-  chart: Helm chart with one Deployment to run in Kubernetes.
 
 ReloadResponse:
   pendingRestart: Parameters that take effect only after a restart.

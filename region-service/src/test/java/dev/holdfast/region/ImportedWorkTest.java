@@ -53,7 +53,7 @@ class ImportedWorkTest {
         Deployment running = new Deployment(
                 new ClusterId("shop"),
                 2,
-                new Release("2", Optional.empty(), List.of("run"), Map.of(), Optional.empty(), Optional.empty()),
+                new Release("2", Optional.empty(), List.of("run"), Map.of(), Optional.empty()),
                 RolloutPlan.DEFAULT,
                 DeploymentState.RUNNING,
                 Map.of(new RegionId("eu"), Rollout.waiting(Optional.of(1L), Instant.EPOCH)),

@@ -125,13 +125,7 @@ class AutoscalerTest {
                     new Deployment(
                             SHOP,
                             1,
-                            new Release(
-                                    "1",
-                                    Optional.empty(),
-                                    List.of(),
-                                    Map.of(),
-                                    Optional.of(container),
-                                    Optional.empty()),
+                            new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container)),
                             RolloutPlan.DEFAULT,
                             DeploymentState.SUCCEEDED,
                             Map.of(EU, done, US, done),

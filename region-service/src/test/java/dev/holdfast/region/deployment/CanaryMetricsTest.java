@@ -58,7 +58,6 @@ class CanaryMetricsTest {
                         Optional.of(new Artifact(URI.create("http://artifacts.example/shop.jar"), "0".repeat(64))),
                         List.of("run"),
                         Map.of(),
-                        Optional.empty(),
                         Optional.empty()),
                 RolloutPlan.DEFAULT,
                 DeploymentState.RUNNING,

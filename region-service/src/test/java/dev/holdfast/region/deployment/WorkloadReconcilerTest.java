@@ -166,7 +166,6 @@ class WorkloadReconcilerTest {
                                     Optional.of(new Artifact(URI.create("http://files/shop"), "a".repeat(64))),
                                     List.of("{artifact}"),
                                     Map.of("LEVEL", "info", "VERSION", "1." + number),
-                                    Optional.empty(),
                                     Optional.empty()),
                             RolloutPlan.DEFAULT,
                             DeploymentState.RUNNING,

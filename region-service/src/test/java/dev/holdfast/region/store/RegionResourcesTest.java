@@ -273,7 +273,6 @@ class RegionResourcesTest {
                         Optional.of(new Artifact(URI.create("https://files.example/shop.jar"), "a".repeat(64))),
                         List.of("java", "-jar", "{artifact}"),
                         Map.of(),
-                        Optional.empty(),
                         Optional.empty()),
                 RolloutPlan.DEFAULT,
                 DeploymentState.RUNNING,

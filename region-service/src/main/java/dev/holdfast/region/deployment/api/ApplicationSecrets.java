@@ -6,14 +6,12 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.region.declaration.HookSecretResolver;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
-import dev.holdfast.region.deployment.model.Chart;
 import dev.holdfast.region.deployment.model.Release;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Replaces the masked secrets of applications and releases with the stored ones, so that clients can resend them. */
 final class ApplicationSecrets {
@@ -37,39 +35,16 @@ final class ApplicationSecrets {
                 .filter(release -> release.version().equals(declared.version()))
                 .findFirst()
                 .or(() -> recent.stream().findFirst());
-        declared.chart()
-                .ifPresent(chart -> chart.values().forEach((name, value) -> {
-                    if (!RestartHook.MASKED.equals(value) && containsMask(value)) {
-                        violations.add(
-                                "release.chart.values[" + name + "]",
-                                "*** can replace only a whole top-level value; send this one in full");
-                    }
-                }));
-        Optional<Chart> latestChart = latest.flatMap(Release::chart);
         return new Release(
                 declared.version(),
-                declared.artifact()
-                        .map(artifact ->
-                                resolve("release.artifact", artifact, latest.flatMap(Release::artifact), violations)),
+                declared.artifact().map(artifact -> resolve(artifact, latest.flatMap(Release::artifact), violations)),
                 declared.command(),
                 HookSecretResolver.resolve(
                         "release.environment",
                         declared.environment(),
                         latest.map(Release::environment).orElse(Map.of()),
                         violations),
-                declared.container(),
-                declared.chart()
-                        .map(chart -> new Chart(
-                                resolve(
-                                        "release.chart.archive",
-                                        chart.archive(),
-                                        latestChart.map(Chart::archive),
-                                        violations),
-                                HookSecretResolver.resolve(
-                                        "release.chart.values",
-                                        chart.values(),
-                                        latestChart.map(Chart::values).orElse(Map.of()),
-                                        violations))));
+                declared.container());
     }
 
     /** Returns a journal entry for each variable whose value changed, which a diff of masked settings cannot show. */
@@ -84,12 +59,13 @@ final class ApplicationSecrets {
         return changes;
     }
 
-    private static Artifact resolve(String field, Artifact declared, Optional<Artifact> latest, Violations violations) {
+    private static Artifact resolve(Artifact declared, Optional<Artifact> latest, Violations violations) {
         URI url = declared.url();
         if (!RestartHook.MASKED.equals(url.getRawUserInfo()) && !RestartHook.MASKED.equals(url.getRawQuery())) {
             if (url.toString().contains(RestartHook.MASKED)) {
                 violations.add(
-                        field + ".url", "*** can replace only the whole query or user information; send the full URL");
+                        "release.artifact.url",
+                        "*** can replace only the whole query or user information; send the full URL");
             }
             return declared;
         }
@@ -97,18 +73,10 @@ final class ApplicationSecrets {
                 latest.filter(artifact -> artifact.withMaskedSecrets().url().equals(url));
         if (same.isEmpty()) {
             violations.add(
-                    field + ".url",
+                    "release.artifact.url",
                     "the masked value cannot be reused because the latest deployment has another URL; send the full URL");
         }
         return new Artifact(same.orElse(declared).url(), declared.sha256());
-    }
-
-    private static boolean containsMask(@Nullable Object value) {
-        return switch (value) {
-            case Map<?, ?> map -> map.values().stream().anyMatch(ApplicationSecrets::containsMask);
-            case List<?> list -> list.stream().anyMatch(ApplicationSecrets::containsMask);
-            case null, default -> RestartHook.MASKED.equals(value);
-        };
     }
 
     private static Map<String, String> environmentOf(Optional<ApplicationSpec> settings, RegionId region) {

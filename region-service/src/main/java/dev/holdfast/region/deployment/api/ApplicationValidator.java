@@ -14,9 +14,7 @@ import dev.holdfast.region.deployment.model.Strategy;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Validates application declarations, releases and rollout plans beyond their field-level constraints. */
 public final class ApplicationValidator {
@@ -78,11 +76,8 @@ public final class ApplicationValidator {
      */
     public static void check(
             Release release, ApplicationSpec application, Set<RegionId> kubernetes, Violations violations) {
-        long sourceCount = Stream.of(release.artifact(), release.container(), release.chart())
-                .filter(Optional::isPresent)
-                .count();
-        if (sourceCount != 1) {
-            violations.add("release", "must set exactly one of artifact, container and chart");
+        if (release.artifact().isPresent() == release.container().isPresent()) {
+            violations.add("release", "must set exactly one of artifact and container");
         } else if (release.artifact().isPresent() && release.command().isEmpty()) {
             violations.add("release.command", "must not be empty, because hosts use it to start the artifact");
         } else if (release.runsOnKubernetes()) {

@@ -4,7 +4,6 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.region.deployment.decision.ObservedPods;
-import dev.holdfast.region.deployment.model.Chart;
 import dev.holdfast.region.deployment.model.PodSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -53,7 +52,6 @@ public final class KubernetesDeployer implements AutoCloseable {
     private final Map<RegionId, Target> targets;
     private final Executor executor;
     private final LongSupplier nanoClock;
-    private final HelmChartRenderer charts;
     private final Set<RegionId> unconfiguredRegions = ConcurrentHashMap.newKeySet();
 
     /** A release of an application. */
@@ -100,7 +98,6 @@ public final class KubernetesDeployer implements AutoCloseable {
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> new Target(each.getValue())));
         this.executor = executor;
         this.nanoClock = nanoClock;
-        this.charts = new HelmChartRenderer(executor, nanoClock);
     }
 
     /** Regions that have a Kubernetes cluster. */
@@ -116,7 +113,6 @@ public final class KubernetesDeployer implements AutoCloseable {
      */
     public void submit(Collection<DesiredPods> desired, BooleanSupplier holdsLease) {
         warnAboutUnconfiguredRegions(desired);
-        charts.retainOnly(desired.stream().flatMap(each -> chart(each).stream()).toList());
         targets.forEach((region, target) -> {
             List<DesiredPods> inRegion = desired.stream()
                     .filter(each -> each.pods().region().equals(region))
@@ -148,10 +144,6 @@ public final class KubernetesDeployer implements AutoCloseable {
                         "cannot manage pods in region {}: holdfast.region.kubernetes.regions.{} is not set",
                         region,
                         region));
-    }
-
-    private static Optional<Chart> chart(DesiredPods desired) {
-        return desired.spec().flatMap(spec -> spec.release().chart());
     }
 
     /** Returns the last observed state of the releases of an application, by region. */
@@ -241,14 +233,7 @@ public final class KubernetesDeployer implements AutoCloseable {
             return new ObservedPods(existing.isPresent(), running, Set.of());
         }
         DesiredPods.Spec spec = desired.spec().get();
-        Optional<List<HasMetadata>> chart = spec.release()
-                .chart()
-                .map(source -> charts.render(source, pods.name(), target.namespace()))
-                .orElse(Optional.of(List.of()));
-        if (chart.isEmpty()) {
-            return new ObservedPods(existing.isPresent(), running, Set.of());
-        }
-        ReleaseManifests manifests = ReleaseManifests.of(pods, spec, chart.get());
+        ReleaseManifests manifests = ReleaseManifests.of(pods, spec);
         int replicas = spec.autoscalerMinReplicas().isPresent() && running > 0 ? running : pods.replicas();
         boolean changed = existing.map(deployment -> deployment.getMetadata().getAnnotations())
                 .filter(annotations -> manifests.digest().equals(annotations.get(ReleaseManifests.DIGEST_ANNOTATION)))
@@ -315,8 +300,7 @@ public final class KubernetesDeployer implements AutoCloseable {
         }
         if (!labels.entrySet().containsAll(KubernetesLabels.forRelease(pods).entrySet())) {
             throw new UndeployableReleaseException(
-                    "%s belongs to another release; the chart must derive object names from {{ .Release.Name }}"
-                            .formatted(name));
+                    "%s belongs to another release; rename or delete it".formatted(name));
         }
     }
 

@@ -4,17 +4,15 @@ import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.postgres.Digest;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
+import dev.holdfast.region.deployment.model.Container;
 import dev.holdfast.region.deployment.model.PodSet;
-import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.Scaling;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -25,14 +23,11 @@ import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
-import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,9 +57,8 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         others = List.copyOf(others);
     }
 
-    /** @param chart the rendered objects of the chart; empty for a container release */
-    static ReleaseManifests of(PodSet pods, DesiredPods.Spec spec, List<HasMetadata> chart) {
-        return new Generator(pods, spec).generate(chart);
+    static ReleaseManifests of(PodSet pods, DesiredPods.Spec spec) {
+        return new Generator(pods, spec, spec.release().container().orElseThrow()).generate();
     }
 
     String digest() {
@@ -88,51 +82,13 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                 .build();
     }
 
-    private record Generator(PodSet pods, DesiredPods.Spec spec) {
+    private record Generator(PodSet pods, DesiredPods.Spec spec, Container container) {
 
-        ReleaseManifests generate(List<HasMetadata> chart) {
-            List<Deployment> deployments = chart.stream()
-                    .filter(Deployment.class::isInstance)
-                    .map(Deployment.class::cast)
-                    .toList();
-            if (!chart.isEmpty() && deployments.size() != 1) {
-                throw new UndeployableReleaseException(
-                        "the chart must contain exactly one Deployment (got " + deployments.size() + ")");
-            }
-            chart.forEach(Generator::requireSupported);
-            Deployment deployment =
-                    withPodDefaults(deployments.stream().findFirst().orElseGet(this::containerDeployment));
-            ContainerPort port = containerPort(deployment);
-            List<HasMetadata> others = new ArrayList<>();
-            chart.stream()
-                    .filter(object -> !(object instanceof Deployment))
-                    .map(this::withOwnershipLabels)
-                    .forEach(others::add);
-            Stream.concat(
-                            Stream.of(buildService(port), buildDisruptionBudget(), buildNetworkPolicy(port)),
-                            buildAutoscaler(deployment).stream())
-                    .filter(object -> others.stream().noneMatch(other -> hasSameKindAndName(object, other)))
-                    .toList()
-                    .forEach(others::add);
-            return new ReleaseManifests(deployment, others);
-        }
-
-        private static void requireSupported(HasMetadata object) {
-            if (object instanceof HorizontalPodAutoscaler) {
-                throw new UndeployableReleaseException(
-                        "the chart must not contain a HorizontalPodAutoscaler; disable it in the "
-                                + "chart values and set scaling on the application instead");
-            }
-            if (object.getClass().getPackageName().startsWith("io.fabric8.kubernetes.api.model.")
-                    && !(object instanceof Namespaced)) {
-                throw new UndeployableReleaseException("the chart must not contain the cluster-scoped kind "
-                        + object.getKind() + "; install that object separately");
-            }
-        }
-
-        private static boolean hasSameKindAndName(HasMetadata one, HasMetadata other) {
-            return one.getKind().equals(other.getKind())
-                    && one.getMetadata().getName().equals(other.getMetadata().getName());
+        ReleaseManifests generate() {
+            List<HasMetadata> others =
+                    new ArrayList<>(List.of(buildService(), buildDisruptionBudget(), buildNetworkPolicy()));
+            buildAutoscaler().ifPresent(others::add);
+            return new ReleaseManifests(buildDeployment(), others);
         }
 
         private ObjectMeta buildMetadata(String name) {
@@ -143,122 +99,71 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .build();
         }
 
-        private HasMetadata withOwnershipLabels(HasMetadata object) {
-            HasMetadata copy = Serialization.clone(object);
-            Map<String, String> labels = new HashMap<>(
-                    Optional.ofNullable(copy.getMetadata().getLabels()).orElse(Map.of()));
-            labels.putAll(KubernetesLabels.MANAGED_BY_HOLDFAST);
-            labels.putAll(KubernetesLabels.forRelease(pods));
-            copy.getMetadata().setLabels(labels);
-            copy.getMetadata().setNamespace(null);
-            return copy;
-        }
-
-        private Deployment containerDeployment() {
-            Release release = spec.release();
-            var container = release.container().orElseThrow();
-            return new DeploymentBuilder()
-                    .withNewMetadata()
-                    .withName(pods.name())
-                    .endMetadata()
-                    .withNewSpec()
-                    .withNewSelector()
-                    .withMatchLabels(KubernetesLabels.forRelease(pods))
-                    .endSelector()
-                    .withNewTemplate()
-                    .withNewSpec()
-                    .addNewContainer()
+        private Deployment buildDeployment() {
+            long drain = spec.cluster().drainTimeout().toSeconds();
+            ContainerBuilder application = new ContainerBuilder()
                     .withName("application")
                     .withImage(container.image())
-                    .withCommand(release.command())
+                    .withCommand(spec.release().command())
+                    .withEnv(environment())
                     .addNewPort()
                     .withName("http")
                     .withContainerPort(container.port())
                     .endPort()
-                    .withResources(mergeResources(
-                            new ResourceRequirements(), new Resources(container.cpu(), container.memory())))
-                    .endContainer()
-                    .endSpec()
-                    .endTemplate()
-                    .endSpec()
-                    .build();
-        }
-
-        private static ResourceRequirements mergeResources(ResourceRequirements before, Resources desired) {
-            ResourceRequirementsBuilder after = new ResourceRequirementsBuilder(before);
-            desired.cpu().ifPresent(cpu -> after.addToRequests("cpu", new Quantity(cpu)));
-            desired.memory()
-                    .map(Quantity::new)
-                    .ifPresent(memory -> after.addToRequests("memory", memory).addToLimits("memory", memory));
-            return after.build();
-        }
-
-        /** Adds the settings that every pod needs. Preserves a chart's lifecycle hooks and readiness probes. */
-        private Deployment withPodDefaults(Deployment deployment) {
-            ContainerPort port = containerPort(deployment);
-            long drain = spec.cluster().drainTimeout().toSeconds();
-            var pod = deployment.getSpec().getTemplate().getSpec();
-            ContainerBuilder first = new ContainerBuilder(pod.getContainers().getFirst());
-            first.withEnv(environment(first.buildEnv(), port.getContainerPort()));
-            first.withResources(mergeResources(
-                    Optional.ofNullable(first.buildResources()).orElseGet(ResourceRequirements::new),
-                    spec.application().resourcesIn(pods.region())));
-            boolean hasPreStop = first.hasLifecycle() && first.buildLifecycle().getPreStop() != null;
-            if (!hasPreStop && drain > 0) {
+                    .withResources(resources());
+            if (drain > 0) {
                 // Gateways learn of the termination immediately; the delay lets in-flight requests finish.
-                first.editOrNewLifecycle()
+                application
+                        .withNewLifecycle()
                         .withNewPreStop()
                         .withNewSleep(drain)
                         .endPreStop()
                         .endLifecycle();
             }
-            if (!first.hasReadinessProbe()) {
-                readinessProbe(spec.cluster().check().forRegion(pods.region()), port.getContainerPort())
-                        .ifPresent(first::withReadinessProbe);
-            }
-            return new DeploymentBuilder(deployment)
-                    .editMetadata()
-                    .withNamespace(null)
-                    .addToLabels(KubernetesLabels.MANAGED_BY_HOLDFAST)
-                    .addToLabels(KubernetesLabels.forRelease(pods))
+            readinessProbe(spec.cluster().check().forRegion(pods.region()), container.port())
+                    .ifPresent(application::withReadinessProbe);
+            return new DeploymentBuilder()
+                    .withMetadata(buildMetadata(pods.name()))
+                    .withNewSpec()
+                    .withNewSelector()
+                    .withMatchLabels(KubernetesLabels.forRelease(pods))
+                    .endSelector()
+                    .withNewTemplate()
+                    .withNewMetadata()
+                    .withLabels(KubernetesLabels.forRelease(pods))
                     .endMetadata()
-                    .editSpec()
-                    .withReplicas(null)
-                    .editTemplate()
-                    .editOrNewMetadata()
-                    .addToLabels(KubernetesLabels.forRelease(pods))
-                    .endMetadata()
-                    .editSpec()
+                    .withNewSpec()
                     .withTerminationGracePeriodSeconds(
                             drain + spec.application().stopTimeout().toSeconds())
-                    .setToContainers(0, first.build())
+                    .withContainers(application.build())
                     .endSpec()
                     .endTemplate()
                     .endSpec()
                     .build();
         }
 
-        private static ContainerPort containerPort(Deployment deployment) {
-            return deployment.getSpec().getTemplate().getSpec().getContainers().stream()
-                    .flatMap(
-                            container -> Stream.ofNullable(container.getPorts()).flatMap(List::stream))
-                    .filter(port -> !"UDP".equals(port.getProtocol()))
-                    .min(Comparator.comparing(port -> !"http".equals(port.getName())))
-                    .orElseThrow(() -> new UndeployableReleaseException(
-                            "the Deployment of the chart must declare at least one container port"));
+        /** The application's resources in the region take precedence over those of the container. */
+        private ResourceRequirements resources() {
+            Resources regional = spec.application().resourcesIn(pods.region());
+            ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder();
+            regional.cpu().or(container::cpu).ifPresent(cpu -> resources.addToRequests("cpu", new Quantity(cpu)));
+            regional.memory()
+                    .or(container::memory)
+                    .map(Quantity::new)
+                    .ifPresent(
+                            memory -> resources.addToRequests("memory", memory).addToLimits("memory", memory));
+            return resources.build();
         }
 
-        /** Variables from the application and the release take precedence over those of the chart. */
-        private List<EnvVar> environment(List<EnvVar> chart, int port) {
-            Map<String, String> declared = new TreeMap<>(Map.of("PORT", Integer.toString(port)));
-            declared.putAll(spec.application().environmentOf(spec.release(), pods.region()));
-            List<EnvVar> all = new ArrayList<>();
-            declared.forEach((name, value) ->
-                    all.add(new EnvVarBuilder().withName(name).withValue(value).build()));
-            chart.stream()
-                    .filter(variable -> !declared.containsKey(variable.getName()))
-                    .forEach(all::add);
-            return all;
+        private List<EnvVar> environment() {
+            Map<String, String> variables = new TreeMap<>(Map.of("PORT", Integer.toString(container.port())));
+            variables.putAll(spec.application().environmentOf(spec.release(), pods.region()));
+            return variables.entrySet().stream()
+                    .map(variable -> new EnvVarBuilder()
+                            .withName(variable.getKey())
+                            .withValue(variable.getValue())
+                            .build())
+                    .toList();
         }
 
         /** Converts an HTTP or TCP health check into a readiness probe. Only the observers run other check types. */
@@ -280,7 +185,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         }
 
         /** Returns the headless Service whose endpoints are discovered as nodes. */
-        private HasMetadata buildService(ContainerPort port) {
+        private HasMetadata buildService() {
             return new ServiceBuilder()
                     .withMetadata(new ObjectMetaBuilder(buildMetadata(pods.name() + "-nodes"))
                             .addToLabels(
@@ -292,7 +197,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .withSelector(KubernetesLabels.forRelease(pods))
                     .addNewPort()
                     .withName("http")
-                    .withPort(port.getContainerPort())
+                    .withPort(container.port())
                     .endPort()
                     .endSpec()
                     .build();
@@ -314,9 +219,9 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         }
 
         /** Allows ingress only to the application port and the health check port. */
-        private HasMetadata buildNetworkPolicy(ContainerPort port) {
+        private HasMetadata buildNetworkPolicy() {
             List<Integer> open = Stream.concat(
-                            Stream.of(port.getContainerPort()),
+                            Stream.of(container.port()),
                             spec.cluster().check().forRegion(pods.region()).port().stream())
                     .distinct()
                     .toList();
@@ -335,7 +240,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             return policy.endIngress().endSpec().build();
         }
 
-        private Optional<HasMetadata> buildAutoscaler(Deployment deployment) {
+        private Optional<HasMetadata> buildAutoscaler() {
             ApplicationSpec.RegionSettings regional =
                     spec.application().regions().get(pods.region());
             if (spec.autoscalerMinReplicas().isEmpty() || regional == null) {
@@ -345,8 +250,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             return Optional.of(new HorizontalPodAutoscalerBuilder()
                     .withMetadata(buildMetadata(pods.name()))
                     .withNewSpec()
-                    .withNewScaleTargetRef(
-                            "apps/v1", "Deployment", deployment.getMetadata().getName())
+                    .withNewScaleTargetRef("apps/v1", "Deployment", pods.name())
                     .withMinReplicas(spec.autoscalerMinReplicas().get())
                     .withMaxReplicas(scaling.max())
                     .addNewMetric()

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * One version of an application and how it is started. Hosts run an artifact with a command; Kubernetes runs a
- * container or a chart.
+ * container.
  *
  * @param version a free-text version label
  * @param artifact the file that hosts run
@@ -33,8 +33,7 @@ public record Release(
 
         @Size(max = 100) Map<@VariableName @Size(max = 253) String, @NotNull @Size(max = 4096) String> environment,
 
-        Optional<@Valid Container> container,
-        Optional<@Valid Chart> chart) {
+        Optional<@Valid Container> container) {
 
     public Release {
         command = requireNonNullElse(command, List.of());
@@ -43,18 +42,13 @@ public record Release(
 
     /** Returns whether the release runs on Kubernetes rather than on hosts. */
     public boolean runsOnKubernetes() {
-        return container.isPresent() || chart.isPresent();
+        return container.isPresent();
     }
 
-    /** Returns a copy in which the environment, the chart's values and the credentials in URLs are masked. */
+    /** Returns a copy in which the environment and the credentials in URLs are masked. */
     public Release withMaskedSecrets() {
         return new Release(
-                version,
-                artifact.map(Artifact::withMaskedSecrets),
-                command,
-                SecretValues.mask(environment),
-                container,
-                chart.map(Chart::withMaskedSecrets));
+                version, artifact.map(Artifact::withMaskedSecrets), command, SecretValues.mask(environment), container);
     }
 
     /** Omits the secrets. */

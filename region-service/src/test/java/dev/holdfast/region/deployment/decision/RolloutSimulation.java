@@ -68,7 +68,6 @@ final class RolloutSimulation {
                         Optional.of(new Artifact(URI.create("http://a/b"), "0".repeat(64))),
                         List.of("run"),
                         Map.of(),
-                        Optional.empty(),
                         Optional.empty()),
                 plan,
                 DeploymentState.RUNNING,

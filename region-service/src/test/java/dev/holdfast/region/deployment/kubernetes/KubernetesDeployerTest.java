@@ -13,12 +13,10 @@ import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Resources;
 import dev.holdfast.region.deployment.model.RolloutPlan;
-import io.fabric8.kubernetes.api.model.Lifecycle;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -70,38 +68,30 @@ class KubernetesDeployerTest {
     }
 
     @Test
-    void delaysTerminationOfAChartThatHasOnlyAPostStartHook() {
+    void delaysTerminationByTheDrainTimeout() {
         PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
-        Deployment chart = Serialization.unmarshal("""
-                apiVersion: apps/v1
-                kind: Deployment
-                metadata: {name: shop}
-                spec:
-                  template:
-                    spec:
-                      containers:
-                        - {name: shop, ports: [{containerPort: 8080}], lifecycle: {postStart: {exec: {command: [warm]}}}}
-                """, Deployment.class);
+        long drain = ClusterSettings.DEFAULT.drainTimeout().toSeconds();
 
-        Deployment deployment =
-                ReleaseManifests.of(pods, spec(), List.of(chart)).deployment();
-
-        Lifecycle hooks = deployment
+        PodSpec pod = ReleaseManifests.of(pods, spec())
+                .deployment()
                 .getSpec()
                 .getTemplate()
-                .getSpec()
-                .getContainers()
-                .getFirst()
-                .getLifecycle();
-        assertThat(hooks.getPostStart()).isNotNull();
-        assertThat(hooks.getPreStop().getSleep().getSeconds())
-                .isEqualTo(ClusterSettings.DEFAULT.drainTimeout().toSeconds());
+                .getSpec();
+
+        assertThat(pod.getContainers()
+                        .getFirst()
+                        .getLifecycle()
+                        .getPreStop()
+                        .getSleep()
+                        .getSeconds())
+                .isEqualTo(drain);
+        assertThat(pod.getTerminationGracePeriodSeconds()).isEqualTo(drain + 5);
     }
 
     private static DesiredPods.Spec spec() {
         Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
         return new DesiredPods.Spec(
-                new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container), Optional.empty()),
+                new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container)),
                 new ApplicationSpec(
                         Map.of(EU, new ApplicationSpec.RegionSettings(3, Map.of(), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,

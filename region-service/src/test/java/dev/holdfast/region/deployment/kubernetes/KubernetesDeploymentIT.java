@@ -3,8 +3,6 @@ package dev.holdfast.region.deployment.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.marcnuri.helm.Helm;
-import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.AdminState;
@@ -18,14 +16,9 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -276,65 +269,6 @@ class KubernetesDeploymentIT extends ApiTest {
                 .get()
                 .getSpec()
                 .getMinReplicas();
-    }
-
-    @Test
-    void deploysHelmChart() throws Exception {
-        Path chartDirectory = Files.createDirectory(directory.resolve("charts"));
-        Helm createdChart =
-                Helm.create().withName("shop").withDir(chartDirectory).call();
-        createdChart.packageIt().withDestination(chartDirectory).call();
-        byte[] archive = Files.readAllBytes(chartDirectory.resolve("shop-0.1.0.tgz"));
-        HttpServer files = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        files.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(200, archive.length);
-            exchange.getResponseBody().write(archive);
-            exchange.close();
-        });
-        files.start();
-        try {
-            String digest = HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(archive));
-            String chart = """
-                    {"version": "%s", "chart": {"archive": {"url": "http://127.0.0.1:%d/shop.tgz", "sha256": "%s"},
-                     "values": {"fullnameOverride": "%s", "image": {"repository": "registry.example/shop", "tag": "7"}}}}""";
-            int port = files.getAddress().getPort();
-            deploy(chart.formatted("1", port, digest, ""));
-            awaitPods("shop-1");
-
-            // The second release reuses the object names of the first, so its objects cannot be created.
-            deploy(chart.formatted("2", port, digest, "shop-1"));
-            await().during(Duration.ofSeconds(2))
-                    .until(() -> deployments().size() == 1
-                            && "1"
-                                    .equals(deployments()
-                                            .getFirst()
-                                            .getMetadata()
-                                            .getLabels()
-                                            .get(KubernetesLabels.RELEASE)));
-            expectSuccess(call(HttpMethod.POST, "/api/v1/deployments/shop-2/abort")
-                    .contentType(MediaType.APPLICATION_JSON)
-                    .content("{}"));
-            awaitPods("shop-1");
-        } finally {
-            files.stop(0);
-        }
-        assertThat(deployments()
-                        .getFirst()
-                        .getSpec()
-                        .getTemplate()
-                        .getSpec()
-                        .getContainers()
-                        .getFirst()
-                        .getImage())
-                .isEqualTo("registry.example/shop:7");
-        assertThat(kubernetes()
-                        .client()
-                        .serviceAccounts()
-                        .inNamespace("default")
-                        .withName("shop-1")
-                        .get())
-                .isNotNull();
     }
 
     @Test

@@ -130,7 +130,6 @@ final class RegionWorld {
                         Optional.of(new Artifact(URI.create("http://a/b"), "0".repeat(64))),
                         List.of("run"),
                         Map.of(),
-                        Optional.empty(),
                         Optional.empty()),
                 new RolloutPlan(
                         new Strategy(type, 1, 0, steps, Duration.ofSeconds(20), Strategy.Analysis.DEFAULT),
