@@ -1,4 +1,4 @@
-# Generated; see api.md.
+# Generated; see reference/api.md.
 openapi: "3.1.0"
 info:
   title: "Holdfast"
@@ -73,7 +73,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageAlertRulesControllerAlertRuleView"
+                $ref: "#/components/schemas/PageAlertRuleView"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -126,7 +126,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/AlertRulesControllerAlertRuleView"
+                $ref: "#/components/schemas/AlertRuleView"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -180,7 +180,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AlertRulesControllerAlertRuleDeclaration"
+              $ref: "#/components/schemas/AlertRuleDeclaration"
             example:
               threshold: 268435456
               pendingPeriod: "5m"
@@ -191,7 +191,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/AlertRulesControllerAlertRuleView"
+                $ref: "#/components/schemas/AlertRuleView"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -366,7 +366,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AlertsControllerAcknowledgeRequest"
+              $ref: "#/components/schemas/AcknowledgeRequest"
             example:
               comment: "Replacing the disk"
       responses:
@@ -6745,7 +6745,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/SilencesControllerSilenceRequest"
+              $ref: "#/components/schemas/SilenceRequest"
             example:
               labels:
                 node: "node-1"
@@ -7401,6 +7401,12 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
   schemas:
+    AcknowledgeRequest:
+      type: "object"
+      properties:
+        comment:
+          type: "string"
+          description: "Comment for other operators. None by default."
     ActiveFailover:
       type: "object"
       properties:
@@ -7431,7 +7437,7 @@ components:
           description: "Candidate requested by the operator, if any."
         allowDataLoss:
           type: "string"
-          description: "Operator's reason for allowing data loss. Absent unless allowed."
+          description: "Operator's reason for allowing data loss in this failover. Absent unless allowed."
         lastFailedCandidate:
           type: "string"
           example: "shop-1"
@@ -7504,7 +7510,7 @@ components:
           description: "Highest fencing token persisted. Commands with lower tokens are rejected."
         lastCommand:
           $ref: "#/components/schemas/CommandResponse"
-          description: "Result of the last command, if any."
+          description: "Result of the last command, without a nested report. Absent before the first command."
         state:
           type: "string"
           enum:
@@ -7524,7 +7530,7 @@ components:
           enum:
           - "PRIMARY"
           - "STANDBY"
-          description: "Replication role, if known."
+          description: "Replication role. Absent while PostgreSQL is not running and no command has assigned one."
         promotable:
           type: "string"
           enum:
@@ -7537,7 +7543,7 @@ components:
           description: "Whether PostgreSQL is stopped and wrote a shutdown checkpoint."
         position:
           $ref: "#/components/schemas/WalPosition"
-          description: "Timeline and flush LSN, if known."
+          description: "Timeline and flush LSN. Known for a stopped server only after a clean shutdown, and for a standby only once it is consistent."
         forkedAt:
           type: "string"
           example: "16/B374D848"
@@ -7579,7 +7585,7 @@ components:
           description: "Replaced data directories that are still retained."
         lastRestartId:
           type: "string"
-          description: "ID of the last completed restart command."
+          description: "ID of the last restart command, once a server that started after it is running."
         parameters:
           $ref: "#/components/schemas/NodeParameters"
           description: "State of the declared PostgreSQL parameters."
@@ -7635,7 +7641,7 @@ components:
         comment:
           type: "string"
           description: "Comment for other operators."
-    AlertRulesControllerAlertRuleDeclaration:
+    AlertRuleDeclaration:
       type: "object"
       properties:
         enabled:
@@ -7655,7 +7661,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Threshold in the rule's unit, only for a rule that has a unit. The default depends on the rule."
-    AlertRulesControllerAlertRuleView:
+    AlertRuleView:
       type: "object"
       properties:
         id:
@@ -7785,12 +7791,6 @@ components:
             type: "integer"
             format: "int64"
           description: "IDs of the active silences that match a firing alert."
-    AlertsControllerAcknowledgeRequest:
-      type: "object"
-      properties:
-        comment:
-          type: "string"
-          description: "Comment for other operators. None by default."
     ApplicationScale:
       type: "object"
       properties:
@@ -7882,7 +7882,7 @@ components:
         url:
           type: "string"
           format: "uri"
-          description: "HTTP or HTTPS download URL."
+          description: "HTTP or HTTPS download URL. Its user information and query are secrets."
         sha256:
           type: "string"
           pattern: "[0-9a-f]{64}"
@@ -8402,7 +8402,7 @@ components:
           description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
         stickyCookie:
           $ref: "#/components/schemas/StickyCookie"
-          description: "Cookie-based session affinity. Disabled by default."
+          description: "Cookie that pins a client to one node or region. Disabled by default."
         regions:
           $ref: "#/components/schemas/RegionPreference"
           description: "Preference among regions. Defaults to none."
@@ -8444,7 +8444,7 @@ components:
           example: "500ms"
           description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
         stickyCookie:
-          description: "Cookie-based session affinity. Disabled by default."
+          description: "Cookie that pins a client to one node or region. Disabled by default."
           oneOf:
           - $ref: "#/components/schemas/StickyCookiePatch"
           - type: "null"
@@ -8570,7 +8570,7 @@ components:
           description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
         webhook:
           $ref: "#/components/schemas/WebhookSettings"
-          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL."
+          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL. In an N+1 cluster, they activate spares."
         spares:
           $ref: "#/components/schemas/SpareSettings"
           description: "Makes this an N+1 cluster with spare nodes."
@@ -8682,7 +8682,7 @@ components:
           - $ref: "#/components/schemas/PublicationPatch"
           - type: "null"
         webhook:
-          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL."
+          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL. In an N+1 cluster, they activate spares."
           oneOf:
           - $ref: "#/components/schemas/WebhookSettingsPatch"
           - type: "null"
@@ -8933,7 +8933,7 @@ components:
         lastKnownLsn:
           type: "string"
           example: "16/B374D848"
-          description: "Last end of the cluster's WAL known to this node."
+          description: "Last known end of the cluster's WAL: the node's own if it was the primary, otherwise as last reported by its upstream. Absent if unknown."
         divergedWal:
           type: "array"
           items:
@@ -8943,7 +8943,7 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/Drift"
-          description: "Recent changes to the node that Holdfast did not make, oldest first."
+          description: "Recent changes to the node that Holdfast did not make, oldest first. Covers only the time since the agent started."
         conditions:
           $ref: "#/components/schemas/NodeConditions"
           description: "Conditions that affect failover and that health checks do not see."
@@ -9054,7 +9054,7 @@ components:
           description: "Directory on the node that holds the old data while the agent retains it."
         rejoinMethod:
           type: "string"
-          description: "Whether the node was rewound or cloned, and why."
+          description: "Whether the node was rewound or cloned, and why. Absent until the WAL has been replaced."
     DivergedWalExtent:
       type: "object"
       properties:
@@ -9443,10 +9443,10 @@ components:
         detectedAt:
           type: "string"
           format: "date-time"
-          description: "Time of the first detection, by the agent's clock."
+          description: "Time of the first detection, by the agent's clock. Unique within one run of the agent."
         description:
           type: "string"
-          description: "What was found, and what the agent did about it."
+          description: "What was found, and what the agent did about it. Contains no secret."
         weakensDurability:
           type: "boolean"
           description: "Whether the primary could acknowledge commits that the synchronous quorum did not have."
@@ -9741,7 +9741,7 @@ components:
             type: "string"
             example: "shop-1"
             pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters that would exceed their capacity."
+          description: "Clusters that would exceed their capacity. Gateways reject the requests with the lowest priority first."
         withoutRedundancy:
           type: "array"
           items:
@@ -10376,7 +10376,7 @@ components:
           description: "User or service that started it."
         allowDataLoss:
           type: "string"
-          description: "Operator's reason for allowing data loss. Absent unless allowed."
+          description: "Operator's reason for allowing data loss, whether or not any occurred. Absent unless allowed."
         formerPrimary:
           type: "string"
           example: "shop-1"
@@ -10410,7 +10410,7 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/FailoverReportDataLoss"
-          description: "Measured data loss for each former primary."
+          description: "Measured data loss for each former primary. Empty if no loss was possible."
         rejoined:
           type: "array"
           items:
@@ -10427,7 +10427,7 @@ components:
         outage:
           type: "string"
           example: "500ms"
-          description: "Time from when the primary was last known to accept writes, or from the operator's request, to the first verified write on the new primary."
+          description: "Time from when the primary was last known to accept writes, or from the operator's request, to the first verified write on the new primary. Absent until then, and for a spare activation."
         revisions:
           type: "array"
           items:
@@ -10477,7 +10477,7 @@ components:
         duration:
           type: "string"
           example: "500ms"
-          description: "Duration. Absent while the phase is in progress."
+          description: "Time from the first event of this phase to that of the next. Absent while the phase is in progress."
     FailoverReportRejoinedNode:
       type: "object"
       properties:
@@ -10492,11 +10492,11 @@ components:
         bytes:
           type: "integer"
           format: "int64"
-          description: "Diverged WAL, in bytes. Absent if unknown."
+          description: "WAL that the new primary lacks, in bytes. Absent if it could not be read."
         transactions:
           type: "integer"
           format: "int64"
-          description: "Number of commits in the diverged WAL. These were not necessarily acknowledged."
+          description: "Number of commits in the diverged WAL. In a lossless failover, none of them was acknowledged."
         retainedDirectory:
           type: "string"
           description: "Directory on the node that holds the old data while the agent retains it."
@@ -10516,7 +10516,7 @@ components:
         checkedAt:
           type: "string"
           format: "date-time"
-          description: "Time of the cluster-wide check. Absent until it has run."
+          description: "Time of the cluster-wide check, which runs once every reachable node follows the new primary or a check has failed. Absent until then."
         members:
           type: "array"
           items:
@@ -10598,7 +10598,7 @@ components:
         epoch:
           type: "integer"
           format: "int64"
-          description: "Fencing epoch."
+          description: "Counter that increases whenever the primary may change."
         step:
           type: "integer"
           format: "int64"
@@ -10682,7 +10682,7 @@ components:
         outstanding:
           type: "integer"
           format: "int32"
-          description: "Number of in-flight requests."
+          description: "Number of in-flight requests, including those whose response body is being sent."
         limit:
           type: "integer"
           format: "int32"
@@ -10715,7 +10715,7 @@ components:
         outstanding:
           type: "integer"
           format: "int32"
-          description: "Number of in-flight requests."
+          description: "Number of in-flight requests, including those whose response body is being sent."
         connections:
           type: "integer"
           format: "int32"
@@ -10901,7 +10901,7 @@ components:
           - "REDIS"
           - "DNS"
           - "HEARTBEAT"
-          description: "Check protocol. Defaults to `HTTP`."
+          description: "Check protocol. Defaults to `HTTP`, or `POSTGRESQL` in a PostgreSQL cluster that omits the whole check."
         path:
           type: "string"
           maxLength: 2048
@@ -10938,7 +10938,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 1
-          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. Defaults to `2`."
+          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. At startup, one success is sufficient. Defaults to `2`."
         fall:
           type: "integer"
           format: "int32"
@@ -11020,7 +11020,7 @@ components:
           - "DNS"
           - "HEARTBEAT"
           - null
-          description: "Check protocol. Defaults to `HTTP`."
+          description: "Check protocol. Defaults to `HTTP`, or `POSTGRESQL` in a PostgreSQL cluster that omits the whole check."
         path:
           type:
           - "string"
@@ -11073,7 +11073,7 @@ components:
           format: "int32"
           maximum: 100
           minimum: 1
-          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. Defaults to `2`."
+          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. At startup, one success is sufficient. Defaults to `2`."
         fall:
           type:
           - "integer"
@@ -11192,7 +11192,7 @@ components:
       properties:
         failover:
           type: "string"
-          description: "Failover ID."
+          description: "Failover ID, made of the cluster and the epoch in which the failover started."
         hook:
           type: "string"
           description: "Hook name."
@@ -11362,7 +11362,7 @@ components:
           type: "object"
           additionalProperties:
             type: "string"
-          description: "Required values in the body, by JSONPath. Defaults to none."
+          description: "Required values in the body, by the JSONPath of a single value. Numbers and booleans are compared as text. Defaults to none."
     HttpCheckPatch:
       type: "object"
       properties:
@@ -11411,7 +11411,7 @@ components:
             type:
             - "string"
             - "null"
-          description: "Required values in the body, by JSONPath. Defaults to none."
+          description: "Required values in the body, by the JSONPath of a single value. Numbers and booleans are compared as text. Defaults to none."
     Instance:
       type: "object"
       properties:
@@ -11631,7 +11631,7 @@ components:
         nodeRequests:
           type: "integer"
           format: "int32"
-          description: "Maximum in-flight requests per node. Unlimited by default."
+          description: "Maximum in-flight requests per node. A node at its limit is skipped. Unlimited by default."
         clusterRequests:
           type: "integer"
           format: "int32"
@@ -11646,7 +11646,7 @@ components:
         streamIdleTimeout:
           type: "string"
           example: "500ms"
-          description: "Idle timeout while reading a response body. Defaults to no cluster-specific limit."
+          description: "Time for which a node may send no data during a response before the response is aborted. By default, only `holdfast.gateway.limits.stream-idle-timeout` applies."
         nodeRate:
           type: "integer"
           format: "int32"
@@ -11659,7 +11659,7 @@ components:
           - "integer"
           - "null"
           format: "int32"
-          description: "Maximum in-flight requests per node. Unlimited by default."
+          description: "Maximum in-flight requests per node. A node at its limit is skipped. Unlimited by default."
         clusterRequests:
           type:
           - "integer"
@@ -11682,7 +11682,7 @@ components:
           - "string"
           - "null"
           example: "500ms"
-          description: "Idle timeout while reading a response body. Defaults to no cluster-specific limit."
+          description: "Time for which a node may send no data during a response before the response is aborted. By default, only `holdfast.gateway.limits.stream-idle-timeout` applies."
         nodeRate:
           type:
           - "integer"
@@ -11701,7 +11701,7 @@ components:
           type: "object"
           additionalProperties:
             $ref: "#/components/schemas/MaintenanceTasksRestart"
-          description: "Latest restart of each node, by node ID."
+          description: "Latest restart of each node, by node ID, including those that have ended."
         rollout:
           $ref: "#/components/schemas/MaintenanceTasksRollout"
           description: "Progress of applying the declared parameters, if any."
@@ -11729,7 +11729,7 @@ components:
         until:
           type: "string"
           format: "date-time"
-          description: "Deadline after which the restart is aborted."
+          description: "Deadline after which the restart is aborted. Until then, a restarting primary triggers no failover as long as its agent responds."
         state:
           type: "string"
           enum:
@@ -11892,7 +11892,7 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/ReplicationSlot"
-          description: "Persistent replication slots of the server. Absent if they could not be read."
+          description: "Persistent replication slots of the server, sorted by name. Absent, rather than empty, if they could not be read."
     NodeDeclaration:
       type: "object"
       properties:
@@ -12019,7 +12019,7 @@ components:
         dampedUntil:
           type: "string"
           format: "date-time"
-          description: "Time until which a flapping node must pass every check."
+          description: "Time until which a flapping node must pass every check. An upper bound if the responding observer does not check the node."
         lostDependency:
           type: "string"
           example: "shop-1"
@@ -12084,7 +12084,7 @@ components:
           description: "Digest of the configured parameters. Empty during a change."
         rejected:
           $ref: "#/components/schemas/NodeParametersRejectedParameters"
-          description: "Latest rejected parameter set, if any."
+          description: "Latest parameters with which the server could not run. Absent once others have been applied."
         pendingRestart:
           type: "array"
           items:
@@ -12095,17 +12095,17 @@ components:
           additionalProperties:
             type: "integer"
             format: "int64"
-          description: "Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`."
+          description: "Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`. Empty if the server does not respond."
         overridden:
           type: "array"
           items:
             type: "string"
-          description: "Declared parameters that another setting, such as `ALTER SYSTEM`, overrides for all sessions, each with its source."
+          description: "Declared parameters that another setting, such as `ALTER SYSTEM`, overrides for all sessions, each with its source. Empty if the server does not respond."
         overriddenInSessions:
           type: "array"
           items:
             type: "string"
-          description: "Declared parameters that some roles or databases override. They do not hold up a rollout."
+          description: "Declared parameters that some roles or databases override, at most 100. They do not hold up a rollout. Empty if the server does not respond."
     NodeParametersRejectedParameters:
       type: "object"
       properties:
@@ -12230,13 +12230,13 @@ components:
           description: "Kind of problem."
         description:
           type: "string"
-          description: "What the agent found, as a phrase that follows the node ID."
+          description: "What the agent found, as a phrase that follows the node ID. Contains no secret, and has at most 1,000 characters."
     NodeTls:
       type: "object"
       properties:
         serverName:
           type: "string"
-          description: "Name used for SNI and certificate verification. Defaults to the host of the address."
+          description: "Name sent as SNI. Certificates must match it or the host of the node's address. Defaults to that host."
         verify:
           type: "boolean"
           description: "Whether to verify the certificate chain and name. Defaults to `true`."
@@ -12253,7 +12253,7 @@ components:
           type:
           - "string"
           - "null"
-          description: "Name used for SNI and certificate verification. Defaults to the host of the address."
+          description: "Name sent as SNI. Certificates must match it or the host of the node's address. Defaults to that host."
         verify:
           type:
           - "boolean"
@@ -12568,13 +12568,13 @@ components:
         detail:
           type: "string"
           description: "Human-readable progress."
-    PageAlertRulesControllerAlertRuleView:
+    PageAlertRuleView:
       type: "object"
       properties:
         items:
           type: "array"
           items:
-            $ref: "#/components/schemas/AlertRulesControllerAlertRuleView"
+            $ref: "#/components/schemas/AlertRuleView"
           description: "Items on this page."
         next:
           type: "string"
@@ -13008,7 +13008,7 @@ components:
           type: "string"
           maxLength: 63
           minLength: 0
-          description: "Login role. Its password is `check.authorization`."
+          description: "Login role. Its password is `check.authorization`. With `maximumLag`, it needs the role `pg_monitor`."
         database:
           type: "string"
           maxLength: 63
@@ -13017,7 +13017,7 @@ components:
           description: "Database to connect to. Defaults to `postgres`."
         tls:
           type: "boolean"
-          description: "Whether TLS is required. Defaults to `false`."
+          description: "Whether TLS is required. Unless `check.tlsVerify` is false, the certificate must be trusted and match the node's address. Defaults to `false`, which leaves the choice to the server."
         role:
           type: "string"
           enum:
@@ -13046,7 +13046,7 @@ components:
           - "null"
           maxLength: 63
           minLength: 0
-          description: "Login role. Its password is `check.authorization`."
+          description: "Login role. Its password is `check.authorization`. With `maximumLag`, it needs the role `pg_monitor`."
         database:
           type:
           - "string"
@@ -13059,7 +13059,7 @@ components:
           type:
           - "boolean"
           - "null"
-          description: "Whether TLS is required. Defaults to `false`."
+          description: "Whether TLS is required. Unless `check.tlsVerify` is false, the certificate must be trusted and match the node's address. Defaults to `false`, which leaves the choice to the server."
         role:
           type:
           - "string"
@@ -13743,7 +13743,7 @@ components:
         epoch:
           type: "integer"
           format: "int64"
-          description: "Current epoch. Absent while the primary is uncertain."
+          description: "Current epoch. Absent while the primary is uncertain, in which case the published endpoints are retained."
         primary:
           type: "string"
           example: "10.0.0.7:8080"
@@ -13829,7 +13829,7 @@ components:
           maxLength: 100
           minLength: 0
           pattern: "[A-Za-z0-9!#$%&'*+.^_`|~-]+"
-          description: "Trusted header that identifies the client. Requests without it use the client address."
+          description: "Header that identifies the client, which clients must not be able to forge. Requests without it use the client address."
       required:
       - "header"
     RecoveryTarget:
@@ -13872,7 +13872,7 @@ components:
         from:
           type: "string"
           format: "date-time"
-          description: "Earliest target time."
+          description: "Earliest target time: the end of the backup, or the restore that started this history if that is later."
         until:
           type: "string"
           format: "date-time"
@@ -14316,7 +14316,7 @@ components:
           type: "object"
           additionalProperties:
             type: "string"
-          description: "Environment variables. `PORT` is set automatically. Values are shown as `***`. Defaults to none."
+          description: "Environment variables, which those of the application's region override. `PORT` is set automatically. Values are shown as `***`. Defaults to none."
         container:
           $ref: "#/components/schemas/Container"
           description: "Container to run in Kubernetes."
@@ -14383,10 +14383,10 @@ components:
           description: "`STANDBY` for a physical slot that Holdfast created, otherwise `PHYSICAL` or `LOGICAL`."
         failover:
           type: "boolean"
-          description: "Whether the slot is meant to be synchronized to standbys."
+          description: "Whether the slot is meant to be synchronized to standbys. Always false before PostgreSQL 17."
         synced:
           type: "boolean"
-          description: "Whether the slot was synchronized from a primary."
+          description: "Whether the slot was synchronized from a primary. Stays true after a promotion."
         active:
           type: "boolean"
           description: "Whether a client uses the slot."
@@ -14461,7 +14461,7 @@ components:
           maxLength: 2048
           minLength: 0
           pattern: "https?://[\\x21-\\x7e]+"
-          description: "URL that receives a POST, with `{node}` substituted. 200 or 204 means that the old process has exited; after 202 the call is repeated."
+          description: "HTTP or HTTPS URL that receives a POST, with `{node}` substituted. Must not contain credentials or a query. 200 or 204 means that the old process has exited; after 202 the call is repeated."
         timeout:
           type: "string"
           example: "500ms"
@@ -14481,7 +14481,7 @@ components:
           maxLength: 2048
           minLength: 0
           pattern: "https?://[\\x21-\\x7e]+"
-          description: "URL that receives a POST, with `{node}` substituted. 200 or 204 means that the old process has exited; after 202 the call is repeated."
+          description: "HTTP or HTTPS URL that receives a POST, with `{node}` substituted. Must not contain credentials or a query. 200 or 204 means that the old process has exited; after 202 the call is repeated."
         timeout:
           type:
           - "string"
@@ -14529,7 +14529,7 @@ components:
           description: "Must repeat `cluster` if existing data is replaced. Not required in a dry run or a paused restore."
         pauseBeforeCutover:
           type: "boolean"
-          description: "Whether the recovered copy is served read-only until the restore is approved or canceled, for at most 24 hours. Defaults to `false`."
+          description: "Whether the recovered copy is served read-only until the restore is approved or canceled, for at most 24 hours. The approval then carries `confirm`. Defaults to `false`."
       required:
       - "cluster"
     RestoreView:
@@ -14752,7 +14752,7 @@ components:
           description: "Whether an operator has ended the current hold."
         failure:
           type: "string"
-          description: "Failure that caused the rollback, if any."
+          description: "Failure that caused the rollback. Absent if nothing failed, as when an operator requested it."
     RolloutPlan:
       type: "object"
       properties:
@@ -15283,7 +15283,7 @@ components:
         id:
           type: "integer"
           format: "int64"
-          description: "Silence ID."
+          description: "Silence ID, which is the revision at which it was created."
         rule:
           type: "string"
           enum:
@@ -15332,7 +15332,7 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change."
-    SilencesControllerSilenceRequest:
+    SilenceRequest:
       type: "object"
       properties:
         rule:
@@ -15630,7 +15630,7 @@ components:
         millisSinceLastReply:
           type: "integer"
           format: "int64"
-          description: "Time since the standby's last reply, in milliseconds."
+          description: "Time since the standby's last reply, in milliseconds on the monotonic clock of the primary's agent."
     StatusView:
       type: "object"
       properties:
@@ -15865,7 +15865,7 @@ components:
         at:
           type: "string"
           format: "date-time"
-          description: "Time of the decision."
+          description: "Time of the decision. Strictly increasing, even if the clocks of the replicas differ."
         type:
           type: "string"
           description: "Event type, as in the journal of other clusters."
@@ -15883,7 +15883,7 @@ components:
           description: "Whether Holdfast runs the store as a cluster. If not, the other fields are absent or empty."
         recordLocation:
           type: "string"
-          description: "etcd key or ConfigMap that holds the primary record."
+          description: "Etcd key or ConfigMap that holds the primary record."
         primary:
           type: "string"
           example: "shop-1"
@@ -16020,7 +16020,7 @@ components:
           format: "int32"
           maximum: 1000000
           minimum: 1
-          description: "Number of requests required before the release is evaluated. Defaults to `20`."
+          description: "Number of responses required before the release is evaluated. Defaults to `20`, after which gateways may eject an instance that returns only errors."
     StrategyStep:
       type: "object"
       properties:
@@ -16120,7 +16120,7 @@ components:
       properties:
         send:
           type: "string"
-          description: "Text sent after connecting. Defaults to none."
+          description: "Text sent after connecting. Defaults to none, for servers that send first."
         expect:
           type: "string"
           description: "Text required in the response. Defaults to none, so connecting is sufficient."
@@ -16131,7 +16131,7 @@ components:
           type:
           - "string"
           - "null"
-          description: "Text sent after connecting. Defaults to none."
+          description: "Text sent after connecting. Defaults to none, for servers that send first."
         expect:
           type:
           - "string"
@@ -16194,7 +16194,7 @@ components:
       properties:
         fence:
           type: "string"
-          description: "URL that stops a node from serving. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
+          description: "URL that stops a node from serving. 200 or 204 means that the node has stopped until a later call allows it to serve. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
         promote:
           type: "string"
           maxLength: 2048
@@ -16206,7 +16206,7 @@ components:
           description: "URL that verifies the new active node. Defaults to none, so the health check decides."
         rejoin:
           type: "string"
-          description: "URL that returns a node to the cluster as a standby or spare. Defaults to none."
+          description: "URL that returns a node to the cluster as a standby or spare. 200 or 204 means that it has rejoined. Defaults to none."
         primary:
           type: "string"
           example: "shop-1"
@@ -16241,7 +16241,7 @@ components:
           type:
           - "string"
           - "null"
-          description: "URL that stops a node from serving. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
+          description: "URL that stops a node from serving. 200 or 204 means that the node has stopped until a later call allows it to serve. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
         promote:
           type:
           - "string"
@@ -16259,7 +16259,7 @@ components:
           type:
           - "string"
           - "null"
-          description: "URL that returns a node to the cluster as a standby or spare. Defaults to none."
+          description: "URL that returns a node to the cluster as a standby or spare. 200 or 204 means that it has rejoined. Defaults to none."
         primary:
           type:
           - "string"

@@ -7,6 +7,6 @@ import jakarta.validation.constraints.NotNull;
 /**
  * The declared size of an application in one region.
  *
- * @param nodes the number of instances, or their minimum if the region is autoscaled
+ * @param nodes number of instances, or their minimum if the region is autoscaled
  */
 public record ApplicationScale(@NotNull @Min(0) @Max(1000) Integer nodes) {}

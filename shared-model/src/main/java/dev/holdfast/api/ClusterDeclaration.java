@@ -35,20 +35,31 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The desired state of a cluster. Omitted fields take their defaults. Nodes that are not listed are removed.
  *
- * @param id optional; if present, it must match the ID in the path
- * @param routes default: none, so the cluster is health-checked but not reachable through the gateways
- * @param protocol the protocol of the nodes; default {@link NodeProtocol#HTTP1}
- * @param check default: HTTP, or {@link HealthCheck#POSTGRESQL} in a PostgreSQL cluster
- * @param drainTimeout default 30 s
- * @param postgresql declares the nodes as PostgreSQL servers managed by Holdfast; implies {@code ACTIVE_PASSIVE}
- * @param publish additional targets to which the primary and standbys of an active-passive cluster are published;
- *     default: none
- * @param webhook declares a generic service that fails over through HTTP webhooks; implies {@code ACTIVE_PASSIVE}. In
- *     an N+1 cluster, the webhooks activate spares before they receive traffic
- * @param spares when spares receive traffic; implies {@code N_PLUS_ONE}
- * @param cache enables gateway caching of cacheable responses; default: disabled
- * @param mirror enables mirroring of requests to another cluster; default: disabled
- * @param tls how gateways verify HTTPS nodes; default {@link NodeTls#DEFAULT}
+ * @param id cluster ID. Optional; must match the path.
+ * @param redundancy redundancy model. Defaults to {@code N_PLUS_ONE} with {@code spares}, {@code ACTIVE_PASSIVE} with
+ *     {@code postgresql} or {@code webhook}, otherwise {@code ACTIVE_ACTIVE}.
+ * @param routes HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests.
+ * @param protocol protocol from the gateways to the nodes. gRPC requires {@code H2C} or {@code H2}. Defaults to
+ *     {@code HTTP1}.
+ * @param check health check. Defaults to a {@code POSTGRESQL} check for PostgreSQL clusters, otherwise an {@code HTTP}
+ *     check.
+ * @param balancing load balancing settings
+ * @param retries retry, hedging and timeout settings
+ * @param ejection outlier detection settings
+ * @param limits concurrency and size limits, applied by each gateway separately
+ * @param drainTimeout time that a drain waits for in-flight requests. Defaults to {@code 30s}.
+ * @param synchronization endpoint that must return 200 before a joining node receives traffic. Defaults to none.
+ * @param restart hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms
+ *     each node.
+ * @param postgresql makes this a managed PostgreSQL cluster
+ * @param publish publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default.
+ * @param webhook webhooks that fence and promote the nodes of a service other than PostgreSQL. In an N+1 cluster, they
+ *     activate spares.
+ * @param spares makes this an N+1 cluster with spare nodes
+ * @param cache enables response caching in the gateways. Disabled by default.
+ * @param mirror mirrors requests to another cluster. Disabled by default.
+ * @param tls verification of node certificates when {@code protocol} is {@code HTTPS}
+ * @param nodes all declared nodes. Declared nodes that are omitted are removed. Defaults to none.
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)

@@ -9,9 +9,11 @@ import java.util.Optional;
 /**
  * The API representation of a cluster.
  *
- * @param declaration the declaration, in the form that {@code PUT} accepts
- * @param nodes the current state of the nodes
- * @param primary the primary of a PostgreSQL cluster, once it is known
+ * @param id cluster ID
+ * @param declaration declaration, in the form that PUT accepts
+ * @param nodes current state of each node
+ * @param primary primary state. Absent unless the cluster has a primary.
+ * @param version revision of the last change to this resource
  */
 public record ClusterView(
         ClusterId id,

@@ -13,18 +13,23 @@ import java.util.Optional;
 /**
  * The health verdict on a node and the evidence for it.
  *
- * @param decided the last quorum decision, which routing uses while the status is UNKNOWN
- * @param degraded whether a quorum considers the node degraded; gateways then give it 10% of its share
- * @param rule a description of the rule, such as "2 of 3 observers agree; DOWN after 3 consecutive failures"
- * @param reason the result of evaluating the rule
- * @param quorum the number of observers that must agree
- * @param nextDeadline the latest time at which the verdict changes if every check fails from now on (or succeeds, if
- *     the node is unhealthy)
- * @param dampedUntil the time until which a flapping node must pass every check; an upper bound if the responding
- *     observer does not check the node
- * @param lostDependency an unavailable cluster on which the node's cluster depends; while it is set, only refused
- *     connections count as failed checks
- * @param observers the opinion and evidence of each observer
+ * @param node node ID
+ * @param cluster cluster ID
+ * @param status current verdict. {@code UNKNOWN} without a quorum.
+ * @param decided last verdict of a quorum, which routing uses while {@code status} is {@code UNKNOWN}
+ * @param degraded whether the observers consider the node degraded, which reduces it to a tenth of its traffic share
+ * @param incarnation incarnation number. The node must synchronize in its current incarnation before it receives
+ *     traffic.
+ * @param since time of the last verdict change
+ * @param rule human-readable decision rule
+ * @param reason human-readable result of applying the rule
+ * @param quorum number of observers that must agree
+ * @param nextDeadline latest time at which the verdict changes if every further check contradicts it
+ * @param dampedUntil time until which a flapping node must pass every check. An upper bound if the responding observer
+ *     does not check the node.
+ * @param lostDependency cluster in {@code check.dependsOn} that is down. While present, only refused connections count
+ *     as failed checks.
+ * @param observers opinion and evidence of each observer
  */
 public record NodeHealthView(
         NodeId node,
@@ -45,10 +50,15 @@ public record NodeHealthView(
     /**
      * The opinion and evidence of one observer.
      *
-     * @param votes whether the opinion counts, which requires a live observer that is not isolated
-     * @param since when the opinion last changed
-     * @param evidence the check that changed the opinion
-     * @param lastProbe the latest check; available only for the responding observer
+     * @param observer observer ID
+     * @param location location from which the observer runs its checks
+     * @param live whether the observer has sent a recent heartbeat
+     * @param isolated whether the observer considers itself cut off from the network
+     * @param votes whether the observer's opinions count, which requires that it is live and not isolated
+     * @param opinion this observer's opinion of the node, if it has one
+     * @param since time of the last opinion change
+     * @param evidence check that changed the opinion
+     * @param lastProbe latest check. Present only for the observer that served this request.
      */
     public record ObserverEvidence(
             ObserverId observer,

@@ -20,16 +20,20 @@ import java.util.Optional;
 /**
  * The desired state of a node, declared within its cluster or on its own.
  *
- * @param id required within a cluster; optional if the path names the node
- * @param cluster required if the node is declared on its own; optional within a cluster
- * @param address {@code host:port}
- * @param weight the share of traffic relative to other nodes; default 1; 0 means no traffic
- * @param adminState if omitted, an existing node keeps its state and a new node is {@code ENABLED}
- * @param agent {@code host:port} of the agent; required for PostgreSQL nodes only
- * @param priority nodes with a higher priority are preferred for promotion; default 100
- * @param nofailover whether the node is excluded from promotion; default false
- * @param spare in an N+1 cluster, whether the node receives traffic only when needed; default false
- * @param tier a higher tier receives traffic only if lower tiers have too few available nodes; default 0
+ * @param id node ID. Required inside a cluster declaration; otherwise optional and must match the path.
+ * @param cluster cluster ID. Required when the node is declared on its own.
+ * @param region region ID
+ * @param zone zone ID within the region
+ * @param address address of the node, as {@code host:port}
+ * @param weight traffic share relative to the other nodes. 0 receives no traffic. Defaults to {@code 1}.
+ * @param labels key-value labels that routes can select. Defaults to none.
+ * @param adminState administrative state. Defaults to the current state, or {@code ENABLED} for a new node.
+ * @param agent address of the node's agent, as {@code host:port}. Required for PostgreSQL nodes only.
+ * @param priority promotion priority. Higher values are preferred. Defaults to {@code 100}.
+ * @param nofailover excludes the node from promotion. Defaults to {@code false}.
+ * @param spare makes the node a spare of an N+1 cluster. Defaults to {@code false}.
+ * @param tier traffic tier. A higher tier receives traffic only when lower tiers have too few available nodes. Defaults
+ *     to {@code 0}.
  */
 public record NodeSpec(
         Optional<NodeId> id,

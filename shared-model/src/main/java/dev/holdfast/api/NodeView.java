@@ -25,16 +25,27 @@ import java.util.Optional;
 /**
  * The API representation of a node.
  *
- * @param tier tier 0 receives traffic first
- * @param phase SYNCHRONIZING until the node may receive traffic
- * @param health the verdict of the observers
- * @param degraded whether the observers consider the node degraded; gateways then give it 10% of its share
- * @param takesTraffic whether traffic is routed to the node according to the store; a gateway may have ejected it
- * @param healthSince when the verdict last changed; empty if there is no verdict
- * @param agent the address of the agent; empty unless this is a PostgreSQL node
- * @param priority nodes with a higher priority are preferred for promotion; active-passive clusters only
- * @param nofailover whether the node is excluded from promotion; active-passive clusters only
- * @param spare whether the node is declared as a spare, even if it is active now; N+1 clusters only
+ * @param id node ID
+ * @param cluster cluster ID
+ * @param region region ID
+ * @param zone zone ID within the region
+ * @param address address of the node, as {@code host:port}
+ * @param weight traffic share relative to the other nodes. 0 receives no traffic.
+ * @param tier traffic tier. Tier 0 is used first.
+ * @param role current role in the cluster
+ * @param labels free-form key-value labels
+ * @param adminState administrative state. {@code ENABLED} may receive traffic, {@code DRAINING} only finishes in-flight
+ *     requests, and {@code MAINTENANCE} is out of service.
+ * @param phase {@code SYNCHRONIZING} while the node joins, then {@code SERVING}
+ * @param health verdict of the observer quorum
+ * @param degraded whether the observers consider the node degraded, which reduces it to a tenth of its traffic share
+ * @param takesTraffic whether the node is eligible for traffic. A gateway may still have ejected it.
+ * @param healthSince time of the last verdict change
+ * @param agent address of the agent, as {@code host:port}. PostgreSQL nodes only.
+ * @param priority promotion priority. Active-passive clusters only.
+ * @param nofailover whether the node is excluded from promotion. Active-passive clusters only.
+ * @param spare whether the node is declared as a spare, even if it is active now. N+1 clusters only.
+ * @param version revision of the last change to this resource
  */
 public record NodeView(
         NodeId id,

@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * One page of a list.
  *
- * @param next the value to pass as {@code after} to get the next page; empty on the last page
+ * @param items items on this page
+ * @param next cursor to send as {@code after} for the next page. Absent on the last page.
  */
 public record Page<T>(List<T> items, Optional<String> next) {
 

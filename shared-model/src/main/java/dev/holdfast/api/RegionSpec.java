@@ -14,9 +14,10 @@ import java.util.Optional;
 /**
  * The desired state of a region.
  *
- * @param id optional; if present, it must match the ID in the path
- * @param displayName a human-readable name; default: the ID
- * @param zones the failure domains within the region; at least one
+ * @param id region ID. Optional; must match the path.
+ * @param displayName human-readable name. Defaults to the ID.
+ * @param zones failure domains within the region
+ * @param labels free-form key-value labels. Defaults to none.
  */
 public record RegionSpec(
         Optional<RegionId> id,

@@ -9,7 +9,12 @@ import java.util.Map;
 /**
  * The API representation of a region.
  *
- * @param nodes the number of nodes in the region
+ * @param id region ID
+ * @param displayName human-readable name
+ * @param zones failure domains within the region
+ * @param labels free-form key-value labels
+ * @param nodes number of nodes
+ * @param version revision of the last change to this resource
  */
 public record RegionView(
         RegionId id, String displayName, List<ZoneId> zones, Map<String, String> labels, int nodes, Revision version) {}

@@ -11,8 +11,9 @@ import java.util.Optional;
 /**
  * A request to set a routing control.
  *
- * @param share the percentage of its normal traffic that a region receives; default 100
- * @param reason recorded in the journal; required when safety rules are overridden
+ * @param state new state. {@code OFF} stops new requests.
+ * @param share percentage of its normal traffic that the region receives. Defaults to {@code 100}.
+ * @param reason reason, recorded in the journal. Required with {@code force} or {@code override}.
  */
 public record RoutingControlRequest(
         @NotNull ControlState state,

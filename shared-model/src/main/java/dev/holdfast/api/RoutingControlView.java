@@ -12,11 +12,15 @@ import java.util.Optional;
 /**
  * The API representation of a routing control.
  *
- * @param cluster empty for the control of a whole region
- * @param state the control's own state; a region that is off receives no traffic regardless of its cluster controls
- * @param share the percentage of its normal traffic that the region receives while it is on
- * @param changedAt when the control was last set; empty if it was never set
- * @param version 0 if the control was never set
+ * @param id control ID, as {@code region} or {@code region/cluster}
+ * @param region region ID
+ * @param cluster cluster ID. Absent for the control of a whole region.
+ * @param state state of this control. A region that is {@code OFF} overrides its cluster controls.
+ * @param share percentage of its normal traffic that the region receives while it is on
+ * @param changedAt time of the last change, if any
+ * @param changedBy user or service that made the last change
+ * @param reason reason given for the last change
+ * @param version revision of the last change, or 0 if never changed
  */
 public record RoutingControlView(
         RoutingControlId id,

@@ -17,7 +17,8 @@ import java.util.Optional;
 /**
  * A request to set several routing controls atomically. Controls that are not listed are unchanged.
  *
- * @param reason recorded in the journal; required when safety rules are overridden
+ * @param controls changes to apply atomically
+ * @param reason reason, recorded in the journal. Required with {@code force} or {@code override}.
  */
 public record RoutingControlsRequest(
         @NotEmpty @Size(max = 100) List<@NotNull @Valid ControlUpdate> controls,
@@ -27,7 +28,9 @@ public record RoutingControlsRequest(
     /**
      * The new state of one control.
      *
-     * @param share the percentage of its normal traffic that a region receives; default 100
+     * @param id control ID, as {@code region} or {@code region/cluster}
+     * @param state new state. {@code OFF} stops new requests.
+     * @param share percentage of its normal traffic that the region receives. Defaults to {@code 100}.
      */
     public record ControlUpdate(
             @NotNull RoutingControlId id, @NotNull ControlState state, Optional<@Min(1) @Max(100) Integer> share) {}

@@ -6,11 +6,13 @@ import java.util.Optional;
 /**
  * The result of one consistency check.
  *
- * @param name the name of the declared check
- * @param standby the standby that was compared with the primary; empty if none was following
- * @param onPrimary the last query result on the primary, if any
- * @param onStandby the last query result on the standby, if any
- * @param detail why the check is undecided or failed
+ * @param name name of the consistency check
+ * @param outcome comparison result. {@code UNDECIDED} means that concurrent writes changed the result or no standby was
+ *     streaming.
+ * @param standby standby compared with the primary
+ * @param onPrimary last query result on the primary
+ * @param onStandby last query result on the standby
+ * @param detail reason that the check failed or was undecided
  */
 public record ConsistencyCheckResult(
         String name,

@@ -11,11 +11,12 @@ import java.util.Optional;
 /**
  * The state of a node after a failover.
  *
- * @param health the observers' verdict
- * @param postgres the server state reported by the agent; empty if the agent is unreachable
- * @param role the role reported by the agent; empty if the agent is unreachable
- * @param position timeline and flush LSN; empty if unknown
- * @param following whether the node is a standby that streams from the new primary
+ * @param node node ID
+ * @param health verdict of the observer quorum
+ * @param postgres PostgreSQL state. Absent if the agent was unreachable.
+ * @param role replication role. Absent if the agent was unreachable.
+ * @param position timeline and flush LSN, if known
+ * @param following whether the node streams from the new primary
  */
 public record MemberState(
         NodeId node,

@@ -9,12 +9,13 @@ import java.util.Map;
 /**
  * The result of importing a control-plane snapshot.
  *
- * @param snapshotRevision the revision at which the snapshot was exported
- * @param revision the store's revision after the import
- * @param imported the number of imported objects by kind
- * @param kept the objects of the snapshot that the store already had, which are unchanged
- * @param blockedClusters the clusters that are not managed until an operator acknowledges their primary
- * @param warnings other imported state that an operator should review
+ * @param snapshotRevision revision at which the snapshot was exported
+ * @param exportedAt time of the export
+ * @param revision revision of the store after the import
+ * @param imported number of imported objects, by kind
+ * @param kept objects of the snapshot that the store already had. They are unchanged.
+ * @param blockedClusters clusters that receive no commands or writes until their primary is acknowledged
+ * @param warnings imported state to review, such as pauses and routing controls that are off
  */
 public record SnapshotImportView(
         Revision snapshotRevision,

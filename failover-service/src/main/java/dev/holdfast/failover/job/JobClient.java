@@ -19,7 +19,6 @@ import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationStep;
 import dev.holdfast.platform.store.operation.StepState;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,9 +46,10 @@ public final class JobClient {
     /**
      * A job that is running.
      *
-     * @param percent the progress of the phase, if it is known
+     * @param node node that runs the job
+     * @param phase human-readable phase
+     * @param percent progress of the phase, from 0 to 100, if known
      */
-    @Schema(name = "JobProgress")
     public record JobProgress(NodeId node, String phase, Optional<Integer> percent) {}
 
     private final Factory agents;

@@ -9,10 +9,11 @@ import java.util.SortedSet;
 /**
  * The published and desired endpoints of a cluster.
  *
- * @param epoch the cluster's epoch; absent while there is no confirmed primary, in which case the published endpoints
- *     are retained
- * @param primary the desired endpoint for clients of the primary
- * @param standbys the desired endpoints for read-only clients
+ * @param epoch current epoch. Absent while the primary is uncertain, in which case the published endpoints are
+ *     retained.
+ * @param primary address to publish for the primary
+ * @param standbys addresses to publish for read-only clients
+ * @param providers state of each DNS or Kubernetes provider
  */
 public record PublicationView(
         Optional<Long> epoch, Optional<Endpoint> primary, List<Endpoint> standbys, List<Provider> providers) {
@@ -34,10 +35,13 @@ public record PublicationView(
     /**
      * The status of one provider.
      *
-     * @param epoch the epoch of the published state; absent if Holdfast has published nothing
-     * @param published the published addresses by name
-     * @param desired the desired addresses by name; absent while there is no confirmed primary
-     * @param error why the provider could not be read
+     * @param name name of the provider
+     * @param state {@code IN_EFFECT} is up to date, {@code BEHIND} awaits an update, and {@code RETAINED} is unchanged
+     *     while the primary is uncertain
+     * @param epoch published epoch. Absent if nothing is published.
+     * @param published published addresses, by name
+     * @param desired desired addresses, by name. Absent while the primary is uncertain.
+     * @param error error from contacting the provider
      */
     public record Provider(
             String name,

@@ -17,25 +17,29 @@ import java.util.stream.Collectors;
 /**
  * The report of one failover, switchover or spare activation, derived from the journal.
  *
- * @param id the cluster and the epoch in which it started, such as {@code orders-failover-2}
- * @param kind AUTOMATIC_FAILOVER, MANUAL_FAILOVER, SWITCHOVER or SPARE_ACTIVATION, as of its start
- * @param operation its kind and cause
- * @param startedBy an operator, or failover-service
- * @param allowDataLoss the operator's reason for allowing data loss, whether or not any occurred; empty if it was not
- *     allowed
- * @param formerPrimary the previous primary; for a spare activation, the replaced node, or empty if there is no specific one
- * @param primary the new primary or the spare; empty while there is none, or if the failover was aborted
- * @param attempts the number of candidate selections; more than one if a promotion failed
- * @param suspectedAt when the observers or the agents detected the failure; empty for an operator
- *     request
- * @param dataLossSummary a summary of the data loss; an estimate until the former primary returns
- * @param dataLoss the measured data loss of each former primary; empty if no loss was possible
- * @param rejoined the former primaries that have rejoined, in order, or the node that a spare replaced
- * @param verification the results of the checks after the promotion; empty until then
- * @param phases the phases and their durations, in chronological order
- * @param outage the time from the last known write availability, or from the operator's request, to the first verified
- *     write on the new primary; empty until then, and for a spare activation, during which other nodes keep serving
- * @param revisions the revisions of its journal events
+ * @param id failover ID, formed from the cluster ID and the starting epoch, such as {@code db-failover-2}
+ * @param cluster cluster ID
+ * @param state current state. {@code CONSISTENCY_CHECK_FAILED} means that the failover completed, but a check differed
+ *     or failed.
+ * @param kind one of {@code AUTOMATIC_FAILOVER}, {@code MANUAL_FAILOVER}, {@code SWITCHOVER} and
+ *     {@code SPARE_ACTIVATION}
+ * @param operation human-readable kind and cause
+ * @param startedBy user or service that started it
+ * @param allowDataLoss operator's reason for allowing data loss, whether or not any occurred. Absent unless allowed.
+ * @param formerPrimary previous primary, or the node that a spare replaces
+ * @param primary new primary or activated spare, once there is one
+ * @param attempts number of candidate selections. More than 1 if a promotion failed.
+ * @param suspectedAt time at which the failure was detected. Absent for manual requests.
+ * @param startedAt start time
+ * @param endedAt end time. Absent until it has ended.
+ * @param dataLossSummary human-readable data loss, or its upper bound until the former primary rejoins
+ * @param dataLoss measured data loss for each former primary. Empty if no loss was possible.
+ * @param rejoined replaced nodes that have rejoined, oldest first
+ * @param verification results of the checks after promotion
+ * @param phases phases in chronological order
+ * @param outage time from when the primary was last known to accept writes, or from the operator's request, to the
+ *     first verified write on the new primary. Absent until then, and for a spare activation.
+ * @param revisions revisions of the related journal events
  */
 @RecordBuilder
 @RecordBuilder.Options(suffix = "Copy") // FailoverReportBuilder builds reports from journal events.
@@ -123,11 +127,13 @@ public record FailoverReport(
     /**
      * The WAL of a former primary that the new primary lacks, measured when the former primary returned.
      *
-     * @param bytes bytes of lost WAL; empty if unknown
-     * @param transactions transactions committed in that WAL, whether or not clients were notified; empty if unknown
-     * @param retainedDirectory the directory on the node that still has the data, for as long as the agent retains it
-     * @param message a human-readable description
-     * @param revision the revision of the event that reported the loss
+     * @param node former primary
+     * @param bytes WAL missing from the new primary, in bytes. Absent if unknown.
+     * @param transactions number of commits in that WAL, acknowledged or not. Absent if unknown.
+     * @param retainedDirectory directory on the node that holds the old data while the agent retains it
+     * @param foundAt time of the measurement
+     * @param message human-readable summary
+     * @param revision revision of the journal event
      */
     public record DataLoss(
             NodeId node,
@@ -141,10 +147,12 @@ public record FailoverReport(
     /**
      * A former primary that now follows the new primary.
      *
-     * @param rejoinMethod whether it resumed streaming, was rewound, or was cloned and why
-     * @param bytes bytes of its WAL that the new primary lacks; empty if the WAL could not be read
-     * @param transactions transactions committed in that WAL; in a lossless failover, no standby had acknowledged them
-     * @param retainedDirectory the directory on the node that still has its old data, for as long as the agent retains it
+     * @param node node ID
+     * @param rejoinMethod whether the node resumed streaming, was rewound or was cloned
+     * @param bytes WAL that the new primary lacks, in bytes. Absent if it could not be read.
+     * @param transactions number of commits in the diverged WAL. In a lossless failover, none of them was acknowledged.
+     * @param retainedDirectory directory on the node that holds the old data while the agent retains it
+     * @param at time at which the node rejoined
      */
     public record RejoinedNode(
             NodeId node,
@@ -167,10 +175,11 @@ public record FailoverReport(
     /**
      * The results of the checks after the promotion.
      *
-     * @param checkedAt when the cluster was checked: once every reachable node was following, or earlier if a check
-     *     failed; empty until then
-     * @param members the state of each node; empty until then
-     * @param checks the results of the declared consistency checks; empty until then
+     * @param write result of the test write through the new primary
+     * @param checkedAt time of the cluster-wide check, which runs once every reachable node follows the new primary or
+     *     a check has failed. Absent until then.
+     * @param members state of each node at that time
+     * @param checks results of the declared consistency checks
      */
     public record Verification(
             WriteStatus write,
@@ -187,8 +196,11 @@ public record FailoverReport(
     /**
      * One phase of a failover.
      *
-     * @param name detect, fence, promote, route, verify or recover
-     * @param duration time from the first event of this phase to that of the next
+     * @param name one of {@code detect}, {@code fence}, {@code promote}, {@code route}, {@code verify} and
+     *     {@code recover}
+     * @param startedAt start time
+     * @param duration time from the first event of this phase to that of the next. Absent while the phase is in
+     *     progress.
      */
     public record Phase(String name, Instant startedAt, Optional<Duration> duration) {}
 }

@@ -12,14 +12,15 @@ import java.util.Optional;
 /**
  * A request to restore a cluster.
  *
- * @param cluster the cluster that receives the data
- * @param source the cluster whose backups are read; default {@code cluster}. If it is no longer declared, its backups
- *     are read from the repository of {@code cluster}
- * @param target default: the end of the archive
- * @param node restores the data and becomes the primary; default: a standby in the primary's region
- * @param confirm must repeat {@code cluster} if existing data is replaced
- * @param pauseBeforeCutover whether the recovered copy is served read-only until an operator approves the cutover. The
- *     approval then carries {@code confirm}
+ * @param cluster cluster that receives the data
+ * @param source cluster whose backups are read. If it declares no backups or no longer exists, they are read from the
+ *     repository of {@code cluster}. Defaults to {@code cluster}.
+ * @param target point to restore. Defaults to the end of the archive.
+ * @param node node that restores the data and becomes the primary. Defaults to a standby in the primary's region.
+ * @param confirm must repeat {@code cluster} if existing data is replaced. Not required in a dry run or a paused
+ *     restore.
+ * @param pauseBeforeCutover whether the recovered copy is served read-only until the restore is approved or canceled,
+ *     for at most 24 hours. The approval then carries {@code confirm}. Defaults to {@code false}.
  */
 public record RestoreRequest(
         @NotNull ClusterId cluster,

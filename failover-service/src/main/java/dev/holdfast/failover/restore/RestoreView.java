@@ -14,12 +14,14 @@ import java.util.Optional;
 /**
  * A restore.
  *
- * @param plan the backup and WAL that it needs; only in the response that starts it, including a dry run. Empty
- *     if the repository has not been listed in time, in which case the restore makes its own plan
- * @param progress of the running step, if its agent reports any
- * @param awaitingApproval whether it has paused before its cutover
- * @param approvalDeadline when it fails and its copy is deleted; empty unless it awaits approval
- * @param preview empty unless it awaits approval and the agent reports that the server accepts connections
+ * @param operation operation that carries out the restore
+ * @param plan backup and WAL that it needs. Only in the response that starts it, including a dry run. Absent if the
+ *     repository has not been listed in time; the restore then makes its own plan.
+ * @param progress progress of the running job. Absent if its agent reports none.
+ * @param awaitingApproval whether the restore has paused before its cutover
+ * @param approvalDeadline time at which the restore fails and its copy is deleted. Absent unless it awaits approval.
+ * @param preview read-only server on the recovered copy. Absent unless the restore awaits approval, and while the
+ *     server is restarting or its agent is unreachable.
  */
 record RestoreView(
         OperationView operation,
@@ -37,7 +39,11 @@ record RestoreView(
     /**
      * The read-only server on the recovered copy. The port can change when the server restarts.
      *
-     * @param uri a libpq connection URI for the database {@code postgres}, without credentials
+     * @param node node that has the copy
+     * @param host host of the node's address
+     * @param port port of the server. It can change when the server restarts.
+     * @param uri connection URI for the database {@code postgres}. The node's {@code pg_hba.conf} and TLS settings
+     *     apply. Roles and passwords are those of the restored data, except for the agent's superuser.
      */
     record Preview(NodeId node, String host, int port, String uri) {
 
@@ -51,7 +57,12 @@ record RestoreView(
      * What a restore reads from the repository. Replay stops earlier if it reaches the target, and a running source
      * archives one more segment first.
      *
-     * @param walBytes the uncompressed size of the segments
+     * @param repository path or URL of the repository
+     * @param backup backup from which recovery starts
+     * @param timeline timeline of the last WAL segment
+     * @param firstWalSegment first WAL segment to replay
+     * @param lastWalSegment last archived WAL segment. Replay stops earlier if it reaches the target.
+     * @param walBytes uncompressed size of these segments, in bytes
      */
     record RestorePlan(
             String repository,

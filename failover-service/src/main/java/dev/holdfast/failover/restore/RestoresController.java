@@ -78,9 +78,12 @@ class RestoresController {
 
     private static final long UNREPORTED_WAL_BYTES = 256L << 20;
 
-    /** The approval of a paused restore. {@code confirm} must name the cluster if existing data is replaced. */
-    @Schema(name = "RestoreApprovalRequest")
-    record ApprovalRequest(Optional<ClusterId> confirm) {}
+    /**
+     * The approval of a paused restore. {@code confirm} must name the cluster if existing data is replaced.
+     *
+     * @param confirm must name the restore's cluster if existing data is replaced. Not required in a dry run.
+     */
+    record RestoreApprovalRequest(Optional<ClusterId> confirm) {}
 
     private final ClusterStateStore store;
     private final ClusterAgentClient survey;
@@ -287,9 +290,9 @@ class RestoresController {
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> approve(
             @PathVariable OperationId id,
-            @Valid @RequestBody(required = false) @Nullable ApprovalRequest body,
+            @Valid @RequestBody(required = false) @Nullable RestoreApprovalRequest body,
             WriteRequest write) {
-        ApprovalRequest request = body == null ? new ApprovalRequest(Optional.empty()) : body;
+        RestoreApprovalRequest request = body == null ? new RestoreApprovalRequest(Optional.empty()) : body;
         Optional<ClusterId> confirm = write.dryRun()
                 ? store.read(view -> requireRestore(view, id)).subject().cluster()
                 : request.confirm();

@@ -11,17 +11,18 @@ import java.util.Optional;
 /**
  * The spare status of an N+1 cluster.
  *
- * @param epoch increases with each activation or release of a spare
- * @param required the number of nodes that must serve traffic
- * @param serving the number of serving nodes, including active spares
- * @param shortfall the number of missing nodes for which no spare is available
- * @param active the active spares, with the activation time and the replaced node
- * @param activating the spares being activated through webhooks, with their progress
- * @param rejoining the released spares and fenced nodes that have not rejoined the service yet
- * @param ready the spares available for activation
- * @param paused who paused automatic activation for this cluster, and why; absent if not paused
- * @param globalPause the same for the global pause
- * @param next descriptions of the decisions that would be made now
+ * @param cluster cluster ID
+ * @param epoch counter that increases with each activation or release
+ * @param required number of nodes that must receive traffic
+ * @param serving number of nodes that receive traffic, including active spares
+ * @param shortfall number of missing nodes for which no spare is left
+ * @param active spares that receive traffic
+ * @param activating spares whose activation through webhooks is in progress
+ * @param rejoining released spares and fenced nodes that have yet to rejoin
+ * @param ready spares available for activation
+ * @param paused pause of automatic failover for this cluster. Absent unless paused.
+ * @param globalPause pause of automatic failover for all clusters. Absent unless paused.
+ * @param next human-readable decisions that would be made now
  */
 public record SparesView(
         ClusterId cluster,

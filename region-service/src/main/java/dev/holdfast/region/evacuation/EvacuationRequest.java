@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * A request to evacuate a region.
  *
- * @param plan omitted fields are taken from {@link EvacuationPlan#DEFAULT}
- * @param reason recorded in the journal
+ * @param plan evacuation plan. Omitted fields take their defaults.
+ * @param reason reason, recorded in the journal
  */
 public record EvacuationRequest(
         Optional<@Valid EvacuationPlan> plan,

@@ -19,10 +19,25 @@ import java.util.stream.Collectors;
 /**
  * The API representation of an evacuation.
  *
- * @param moved the percentage of the region's traffic that is currently routed elsewhere
- * @param status the progress, what the evacuation is waiting for, or why it ended
- * @param remainingPrimaries the clusters whose primaries should have left the region, sorted by ID
- * @param impact the impact as assessed when the evacuation started
+ * @param id evacuation ID
+ * @param region region ID
+ * @param cause {@code MANUAL} if an operator started it, or {@code FAILURE} if the region failed. Only the latter fails
+ *     back automatically.
+ * @param phase current phase. {@code DRAINING} moves traffic out, {@code EVACUATED} has moved all of it, and
+ *     {@code FAILING_BACK} restores it.
+ * @param moved percentage of the region's traffic that is routed elsewhere
+ * @param paused whether an operator has paused the evacuation
+ * @param status human-readable progress or result
+ * @param remainingPrimaries clusters whose primaries should have left the region, but have not
+ * @param since start time of the current phase or stage
+ * @param healthySince time since which the evacuated region, or the current stage, has been healthy
+ * @param impact impact estimated at the start
+ * @param plan plan in effect
+ * @param startedBy user or service that started it
+ * @param reason reason, recorded in the journal
+ * @param startedAt start time
+ * @param endedAt end time. Absent until it has ended.
+ * @param version revision of the last change to this resource
  */
 public record EvacuationView(
         EvacuationId id,

@@ -9,13 +9,14 @@ import java.util.Optional;
 /**
  * The health of a region and the impact of losing it.
  *
- * @param state the state of the region's routing control
- * @param share the percentage of its normal traffic that the region receives while it is on
- * @param nodes the number of nodes that are expected to serve in the region
- * @param down how many of those nodes the observers report as down
- * @param failure why the region is considered failed; empty while it is healthy
- * @param impact the current impact of losing the region
- * @param evacuation the evacuation in progress, if any
+ * @param region region ID
+ * @param state state of the region's routing control
+ * @param share percentage of its normal traffic that the region receives while it is on
+ * @param nodes number of nodes expected to serve
+ * @param down number of those nodes that observers report down
+ * @param failure reason that the region is considered failed. Absent while healthy.
+ * @param impact estimated impact of losing the region now
+ * @param evacuation ID of the evacuation in progress, if any
  */
 public record RegionHealthView(
         RegionId region,

@@ -6,6 +6,6 @@ import java.util.Optional;
 /**
  * The request body of an action on a deployment.
  *
- * @param reason recorded in the journal
+ * @param reason reason, recorded in the journal
  */
 public record DeploymentActionRequest(Optional<@Size(min = 1, max = 1000) String> reason) {}

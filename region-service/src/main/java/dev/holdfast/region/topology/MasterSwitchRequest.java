@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * A request to set the master switch of a safety rule.
  *
- * @param reason recorded in the journal
+ * @param state new state. The rule's routing controls can change only while it is {@code ON}.
+ * @param reason reason, recorded in the journal
  */
 public record MasterSwitchRequest(
         @NotNull ControlState state,

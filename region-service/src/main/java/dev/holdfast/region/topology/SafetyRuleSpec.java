@@ -20,11 +20,12 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * The desired state of a safety rule. At least one of {@code atLeast}, {@code masterSwitch} and {@code waitPeriod} must
  * be set.
  *
- * @param id optional; if present, it must match the ID in the path
- * @param controls the routing controls that the rule covers
- * @param atLeast the minimum number of controls that must remain on
- * @param masterSwitch the controls can change only while this switch is ON; default: no switch
- * @param waitPeriod the minimum time between changes to the controls; default 0s
+ * @param id rule ID. Optional; must match the path.
+ * @param controls IDs of the routing controls covered
+ * @param atLeast minimum number of controls that must stay on. Set at least one of {@code atLeast},
+ *     {@code masterSwitch} and {@code waitPeriod}.
+ * @param masterSwitch switch that must be {@code ON} for the controls to change. Defaults to none.
+ * @param waitPeriod minimum time between changes to the controls. Defaults to {@code 0s}.
  */
 public record SafetyRuleSpec(
         Optional<SafetyRuleId> id,

@@ -12,7 +12,13 @@ import java.util.Optional;
 /**
  * The API representation of a safety rule.
  *
- * @param builtIn whether the rule always exists and cannot be changed or overridden
+ * @param id rule ID
+ * @param controls IDs of the routing controls covered
+ * @param atLeast minimum number of controls that must stay on
+ * @param masterSwitch switch that must be {@code ON} for the controls to change
+ * @param waitPeriod minimum time between changes to the controls
+ * @param builtIn whether this is a built-in rule, which cannot be changed or overridden
+ * @param version revision of the last change to this resource
  */
 public record SafetyRuleView(
         SafetyRuleId id,

@@ -21,30 +21,36 @@ import java.util.Optional;
 /**
  * The state of a node as reported by its agent.
  *
- * @param instance an ID that changes each time the agent starts
- * @param sequence increases with each report of an instance
- * @param uptime the agent's uptime, on a clock that also advances while the machine is suspended
- * @param acceptedToken the highest fencing token that the agent has persisted; it rejects lower tokens
- * @param lastCommand the result of the last command, without a nested report; empty before the first command
- * @param role empty while unknown, that is, PostgreSQL is not running and no command has assigned a role
- * @param promotable how far a standby has been prepared for promotion
+ * @param instance ID of the agent process, which changes on each start
+ * @param sequence sequence number of the report within this process
+ * @param uptime agent uptime, including time spent suspended
+ * @param cluster cluster ID
+ * @param node node ID
+ * @param acceptedToken highest fencing token persisted. Commands with lower tokens are rejected.
+ * @param lastCommand result of the last command, without a nested report. Absent before the first command.
+ * @param state PostgreSQL state. {@code ABSENT} has no data directory, {@code CLOSED} runs but rejects clients, and
+ *     {@code FENCED} stays stopped until a command starts it.
+ * @param stateDetail human-readable explanation of the state
+ * @param role replication role. Absent while PostgreSQL is not running and no command has assigned one.
+ * @param promotable readiness for promotion. {@code PREPARED} still streams WAL; {@code DETACHED} has durably stopped
+ *     streaming.
  * @param stoppedCleanly whether PostgreSQL is stopped and wrote a shutdown checkpoint
- * @param position the WAL flush position; known for a stopped server only after a clean shutdown, and for a standby
- *     only once it is consistent
- * @param forkedAt the LSN at which the timeline of {@code position} began
- * @param upstream the node from which a standby currently streams; empty if there is none
- * @param sender the synchronous replication status of a primary; empty for other nodes
- * @param clonedBy the fencing token of the command that cloned the current data directory; empty if it is not a clone
- * @param replayed the replay LSN of a standby
- * @param standbys the standbys that stream from this server, as the server reports them
- * @param systemIdentifier the database system identifier, which is the same on all nodes of a cluster
- * @param serverVersion such as {@code 180001}
- * @param lastPause the last process pause or clock jump that the agent detected
+ * @param position timeline and flush LSN. Known for a stopped server only after a clean shutdown, and for a standby
+ *     only once it is consistent.
+ * @param forkedAt LSN at which the current timeline began
+ * @param upstream node from which this standby streams, if any
+ * @param sender synchronous replication state. Primary only.
+ * @param clonedBy token of the command that cloned the data directory. Absent if it is not a clone.
+ * @param replayed replay LSN of a standby
+ * @param standbys standbys that stream from this server
+ * @param systemIdentifier PostgreSQL system identifier, equal on all nodes of a cluster
+ * @param serverVersion PostgreSQL version number, such as 180001
+ * @param lastPause last process pause or clock jump detected
  * @param retainedDirectories replaced data directories that are still retained
- * @param slots the names of the standby replication slots that agents have created on this server
- * @param parameters which of the declared parameters are applied on the server
- * @param lastRestartId the ID of the last requested restart, once a server started after it is running; otherwise empty
- * @param exposure information about writes that other nodes may lack
+ * @param lastRestartId ID of the last restart command, once a server that started after it is running
+ * @param parameters state of the declared PostgreSQL parameters
+ * @param slots replication slots that Holdfast created on this server
+ * @param exposure remaining lease and WAL that other nodes may lack
  */
 @RecordBuilder
 public record AgentReport(
@@ -88,9 +94,9 @@ public record AgentReport(
     /**
      * The synchronous replication status of a primary.
      *
-     * @param effective the settings that every WAL sender has applied; older settings are no longer in effect
-     * @param since the end of WAL when the settings took effect
-     * @param flushed the flush LSN of each connected standby
+     * @param effective synchronous quorum applied by every WAL sender
+     * @param since LSN at which that quorum took effect
+     * @param flushed flush LSN of each connected standby, by node ID
      */
     public record Sender(SyncQuorum effective, Lsn since, Map<NodeId, Lsn> flushed) {
         public Sender {
@@ -101,9 +107,9 @@ public record AgentReport(
     /**
      * A pause of the agent process, or a jump of its clock.
      *
-     * @param at when it was detected
-     * @param duration how long the process did not run
-     * @param clockMovedBy how far the wall clock moved in addition; negative if it was set back
+     * @param at detection time
+     * @param duration duration of the pause
+     * @param clockMovedBy additional change of the wall clock. Negative if it was set back.
      */
     public record ProcessPause(Instant at, Duration duration, Duration clockMovedBy) {}
 }

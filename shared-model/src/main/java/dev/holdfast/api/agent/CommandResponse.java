@@ -6,9 +6,11 @@ import java.util.Optional;
 /**
  * An agent's response to a command.
  *
- * @param detail a human-readable description of the result or failure
- * @param retainedDirectory the location of the data directory that a rewind or clone replaced
- * @param report the state of the node after the command, which saves a separate request
+ * @param fencingToken fencing token of the command
+ * @param outcome command status
+ * @param detail human-readable result or error
+ * @param retainedDirectory location of the data directory that a rewind or clone replaced
+ * @param report node state after the command. Absent when nested in a report.
  */
 public record CommandResponse(
         FencingToken fencingToken,

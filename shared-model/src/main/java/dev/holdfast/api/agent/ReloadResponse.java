@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * The result of reloading a server's configuration files.
  *
- * @param pendingRestart the names of the settings that take effect at the next restart
- * @param errors rejected entries, as {@code file:line: name: reason}; the server keeps its previous values
- * @param failure why the files were not reloaded; empty on success
+ * @param pendingRestart parameters that take effect only after a restart
+ * @param errors rejected settings, each with file, line, name and reason. The previous values stay in effect.
+ * @param failure reason that the files were not reloaded. Absent on success.
  */
 public record ReloadResponse(List<String> pendingRestart, List<String> errors, Optional<String> failure) {
 

@@ -6,8 +6,9 @@ import java.util.Optional;
 /**
  * The load state of one cluster on one gateway.
  *
- * @param outstanding in-flight requests to the cluster's nodes, including response bodies
- * @param limit the cluster's {@code limits.clusterRequests}; empty if there is none
- * @param panic whether so few nodes are healthy that requests are balanced across all nodes
+ * @param cluster cluster ID
+ * @param outstanding number of in-flight requests, including those whose response body is being sent
+ * @param limit current limit on in-flight requests. Absent if unlimited.
+ * @param panic whether so few nodes are available that this gateway routes to all of them, regardless of health
  */
 public record GatewayClusterView(ClusterId cluster, int outstanding, Optional<Integer> limit, boolean panic) {}

@@ -10,12 +10,13 @@ import java.util.Optional;
 /**
  * The state of one node on one gateway.
  *
- * @param tableRevision the revision of the gateway's routing table
+ * @param node node ID
+ * @param tableRevision revision of this gateway's routing table
  * @param inTable whether the routing table contains the node
  * @param takesTraffic whether the routing table allows new requests to the node
- * @param outstanding in-flight requests to the node, including response bodies
- * @param connections open connections from TCP listeners to the node; 0 if the gateway does not report them
- * @param ejectedUntil set while this gateway's outlier detection has ejected the node
+ * @param outstanding number of in-flight requests, including those whose response body is being sent
+ * @param connections number of open connections through TCP listeners
+ * @param ejectedUntil end of the node's ejection by this gateway. Absent unless ejected.
  */
 public record GatewayNodeView(
         NodeId node,

@@ -13,12 +13,13 @@ import java.util.Optional;
 /**
  * The traffic that one gateway has forwarded to each cluster and region, and its network latency to the regions.
  *
- * @param global whether the gateway forwards to regional gateways, which count the same requests again
- * @param region the gateway's region; empty if it is not configured
- * @param forwarded cumulative counters since the gateway started
- * @param unforwarded by cluster, the requests since then that reached no node, because none was available or had capacity
- * @param distances measurements for the regions that the gateway has attempted to reach
- * @param startedAt when the gateway started; counters are comparable only between responses with the same value
+ * @param global whether this gateway routes to regional gateways, which count the same requests again
+ * @param region region of this gateway, if configured
+ * @param forwarded request counters by cluster and region since the gateway started
+ * @param unforwarded requests that reached no node since the gateway started, by cluster. None was available or had
+ *     capacity.
+ * @param distances connection measurements by region
+ * @param startedAt start time of the gateway. Counters are comparable only between responses with the same value.
  */
 public record GatewayTrafficView(
         boolean global,
@@ -36,18 +37,20 @@ public record GatewayTrafficView(
     /**
      * Connection latency and loss from the gateway to one region.
      *
-     * @param latency the time to connect; empty if no connection succeeded recently
-     * @param lossPercent the percentage of failed connection attempts
+     * @param region region ID
+     * @param latency time to connect. Absent without a recent connection.
+     * @param lossPercent percentage of connection attempts that failed
      */
     public record Distance(RegionId region, Optional<Duration> latency, double lossPercent) {}
 
     /**
      * Request counters for one cluster in one region.
      *
-     * @param region the region of the nodes or of the regional gateways
-     * @param responses the number of responses; a missing response is included and counts as an error
-     * @param errors the number of responses with status 500 or higher
-     * @param totalLatency the sum of all response times
+     * @param cluster cluster ID
+     * @param region destination region
+     * @param responses cumulative number of completed attempts, including those without a response
+     * @param errors cumulative number of attempts with a 5xx status or no response
+     * @param totalLatency cumulative response time of all attempts
      */
     public record Forwarded(ClusterId cluster, RegionId region, long responses, long errors, Duration totalLatency) {}
 }

@@ -7,11 +7,14 @@ import java.util.Optional;
 /**
  * A problem details response with media type {@code application/problem+json} (RFC 9457).
  *
- * @param type {@code urn:holdfast:problem:} followed by the code
- * @param detail a human-readable description of the error and the remedy
- * @param errors the invalid fields; empty if the problem is not specific to a field
- * @param rejection the rejection code, if the problem is {@code failover-rejected}
- * @param traceId identifies the request in the logs
+ * @param type problem type URI, which is {@code urn:holdfast:problem:} followed by the code
+ * @param title summary of the problem type
+ * @param status HTTP status code
+ * @param detail human-readable cause and remedy
+ * @param code stable, machine-readable error code. Clients must tolerate codes that are not listed.
+ * @param errors invalid fields. Empty if the error concerns no particular field.
+ * @param rejection rejection code. Present when {@code code} is {@code failover-rejected}.
+ * @param traceId trace ID that identifies the request in logs
  */
 public record Problem(
         String type,

@@ -25,25 +25,29 @@ import java.util.Set;
 /**
  * The API representation of a cluster's primary.
  *
- * @param epoch increases whenever the primary may change
- * @param since when the phase started
- * @param primary the only node that may be primary in this epoch
- * @param confirmed whether the node has been observed as primary since it was designated
- * @param guaranteed the synchronous quorum that is guaranteed to have every acknowledged write
- * @param desired the synchronous quorum that PostgreSQL is configured to wait for
- * @param durability the effective durability: ASYNC while only a lease constrains the primary
- * @param durabilityRisks reasons why {@code guaranteed} may lack acknowledged writes; empty if there are none
- * @param lease how long the primary may run without contact with a controller; empty if it needs no lease
- * @param pendingDataLossChecks former primaries that must return before their data loss can be measured
- * @param activeFailover the failover or switchover in progress
- * @param blocked why no action is taken despite a problem
- * @param pendingReinit nodes that must be cloned again before they count as standbys
- * @param maintenanceTasks pending clones and restarts, and the result of each node's latest restart
- * @param paused present while automatic failover is paused for this cluster
- * @param globalPause present while automatic failover is paused for all clusters
- * @param scheduled the scheduled switchover
- * @param hooks hooks that are due and have not responded, and hooks that rejected the switchover
- * @param warnings side effects of an accepted request, such as replication slots that are lost; otherwise empty
+ * @param cluster cluster ID
+ * @param epoch fencing epoch, which increases whenever the primary may change
+ * @param phase failover phase. {@code STEADY} is normal operation.
+ * @param since start time of the phase
+ * @param primary the only node allowed to be primary in this epoch
+ * @param confirmed whether the node has been observed as primary since its designation
+ * @param guaranteed synchronous quorum guaranteed to hold every acknowledged write
+ * @param desired synchronous quorum that PostgreSQL is configured to wait for
+ * @param durability durability currently in effect
+ * @param durabilityRisks reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
+ * @param lease time that the primary may run without contact with a controller. Absent if it needs no lease.
+ * @param pendingDataLossChecks former primaries that must rejoin before data loss can be measured
+ * @param activeFailover failover or switchover in progress, if any
+ * @param blocked reason that failover is blocked, if it is
+ * @param pendingReinit nodes that must be reinitialized before they count as standbys
+ * @param maintenanceTasks clones, restarts and parameter changes
+ * @param paused pause of automatic failover for this cluster. Absent unless paused.
+ * @param globalPause pause of automatic failover for all clusters. Absent unless paused.
+ * @param scheduled scheduled switchover, if any
+ * @param hooks pending hook calls, and hooks that rejected the switchover
+ * @param warnings side effects of the request, such as logical replication slots that are lost. Empty in {@code GET}
+ *     responses.
+ * @param version revision of the last change to this resource
  */
 public record PrimaryView(
         ClusterId cluster,

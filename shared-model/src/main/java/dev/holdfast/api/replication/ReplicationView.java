@@ -9,15 +9,20 @@ import java.util.Optional;
 /**
  * The replication lag of the standbys of a PostgreSQL cluster, as reported by the agents.
  *
- * @param primary the primary node, which is located in {@code region}
+ * @param cluster cluster ID
+ * @param primary node ID of the primary
+ * @param region region of the primary
+ * @param standbys replication state of each standby
  */
 public record ReplicationView(ClusterId cluster, NodeId primary, RegionId region, List<Standby> standbys) {
 
     /**
      * The replication status of one standby.
      *
-     * @param lagBytes bytes of WAL not yet flushed; empty if the agent of the standby or primary does not report it
-     * @param streaming whether the standby is currently streaming WAL
+     * @param node node ID
+     * @param region region ID
+     * @param lagBytes WAL not yet flushed by the standby, in bytes. Absent if unknown.
+     * @param streaming whether the standby is streaming WAL
      */
     public record Standby(NodeId node, RegionId region, Optional<Long> lagBytes, boolean streaming) {}
 }

@@ -10,12 +10,14 @@ import java.util.Optional;
 /**
  * A container in Azure Blob Storage. Exactly one of {@code accountKey} and {@code sasToken} is set.
  *
- * @param endpoint without the account; default {@code https://blob.core.windows.net}
- * @param path the prefix of all blobs; default {@code /holdfast}
- * @param pathStyle whether the account is part of the path instead of the host name; default false
- * @param accountKey a secret
- * @param sasToken a shared access signature; a secret
- * @param caCertificate PEM certificates that replace the system's trust store
+ * @param account name of the storage account
+ * @param container name of an existing container
+ * @param endpoint HTTPS URL of the service, without the account. Defaults to {@code https://blob.core.windows.net}.
+ * @param path prefix of all blobs. Defaults to {@code /holdfast}.
+ * @param pathStyle whether the account is part of the path instead of the host name. Defaults to {@code false}.
+ * @param accountKey access key of the account. Masked in responses. Set either this or {@code sasToken}.
+ * @param sasToken shared access signature that allows reading, writing, listing and deleting. Masked in responses.
+ * @param caCertificate PEM certificates that replace the system's trust store. Defaults to none.
  */
 public record AzureContainer(
         @NotNull @Pattern(regexp = "[a-z0-9]{3,24}", message = "must be a valid storage account name")

@@ -12,17 +12,23 @@ import java.util.Optional;
 /**
  * A completed backup.
  *
- * @param label its name in the repository
- * @param completedAt may be rounded down to a whole second
- * @param stopLsn a restored copy is consistent from this LSN
- * @param databaseBytes the size of the restored data
- * @param repositoryBytes the space that this backup adds to the repository
- * @param dependsOn the labels of the backups that hold its unchanged files
- * @param snapshot the name under which it is exempt from retention
- * @param verifiedAt when it last passed a restore verification
- * @param job the ID of the agent's job that took it; empty if Holdfast did not take it
- * @param integrity default {@code NOT_CHECKED}; {@code CORRUPT} whenever the defect implies it
- * @param defect why it does not count for retention
+ * @param label name in the repository
+ * @param type backup type
+ * @param startedAt start time
+ * @param completedAt end time, which may be rounded down to a second
+ * @param timeline timeline on which it was taken
+ * @param startLsn LSN at which replay starts
+ * @param stopLsn LSN from which a restored copy is consistent
+ * @param databaseBytes size of the restored data, in bytes
+ * @param repositoryBytes space that it adds to the repository, in bytes
+ * @param dependsOn labels of the backups that hold its unchanged files
+ * @param snapshot name under which it is exempt from retention, if any
+ * @param verifiedAt time of its last successful restore verification, if any
+ * @param job ID of the agent job that took it. Absent if Holdfast did not take it.
+ * @param integrity {@code CLEAN} if all page checksums were valid and all files are present, {@code CORRUPT} if pages
+ *     or files are damaged or missing, and {@code NOT_CHECKED} if no damage is known but the pages were not checked. A
+ *     restore uses a corrupt backup only if {@code target.backup} names it.
+ * @param defect why the backup does not count for retention. Absent if no defect is known.
  */
 @RecordBuilder
 public record Backup(

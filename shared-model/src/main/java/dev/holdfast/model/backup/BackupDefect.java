@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /**
  * Why a backup does not count for retention.
  *
- * @param detail one or more sentences for the operator
+ * @param kind type of the defect. Every type but {@code FAILED_VERIFICATION} makes the backup corrupt.
+ * @param detail description of the defect
  */
 public record BackupDefect(Kind kind, String detail) {
 

@@ -12,8 +12,13 @@ import java.util.function.BinaryOperator;
  * The location of backups and archived WAL: exactly one of a directory and three kinds of object store. Clusters can
  * share a repository.
  *
- * @param directory an absolute path at which every node sees the same storage
- * @param encryptionKey the passphrase for AES-256 encryption; a secret that cannot be changed or recovered
+ * @param directory absolute path at which every node sees the same storage. Set exactly one of this, {@code s3},
+ *     {@code azure} and {@code gcs}.
+ * @param s3 S3-compatible bucket. Requires pgBackRest.
+ * @param azure container in Azure Blob Storage. Requires pgBackRest.
+ * @param gcs bucket in Google Cloud Storage. Requires pgBackRest.
+ * @param encryptionKey passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be
+ *     changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption.
  */
 public record BackupRepository(
         Optional<@Size(max = 1000) @Pattern(regexp = PATH, message = PATH_MESSAGE) String> directory,

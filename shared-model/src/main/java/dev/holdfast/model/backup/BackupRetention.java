@@ -11,8 +11,11 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * Which backups are kept. At most one field is set. Without any, the window is {@link #DEFAULT_WINDOW}, and backups that
  * Holdfast did not take are never deleted.
  *
- * @param window how far back the cluster stays restorable to any point in time
- * @param fullBackups the number of full backups, each with all later backups and WAL
+ * @param window how far back the cluster stays restorable to any point in time, such as {@code 30d}. Set at most one of
+ *     this and {@code fullBackups}. Without either, the window is 14 days, and backups that Holdfast did not take are
+ *     never deleted.
+ * @param fullBackups number of restorable full backups that are kept with all later backups and WAL. Manual backups
+ *     count too.
  */
 public record BackupRetention(
         Optional<@DurationMin(seconds = 1) @DurationMax(days = 36_500) Duration> window,

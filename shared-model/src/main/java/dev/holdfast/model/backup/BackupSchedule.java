@@ -8,7 +8,11 @@ import java.util.Optional;
 /**
  * Cron expressions for backups and their verification. Work without an expression runs only on request.
  *
- * @param timeZone an IANA time zone; default {@code UTC}
+ * @param full cron expression for full backups, such as {@code 0 1 * * 0}. Defaults to none.
+ * @param differential cron expression for backups of the changes since the last full backup. Defaults to none.
+ * @param incremental cron expression for backups of the changes since the last backup. Defaults to none.
+ * @param verification cron expression for restore verifications. Defaults to none.
+ * @param timeZone IANA time zone of the expressions. Defaults to {@code UTC}.
  */
 public record BackupSchedule(
         Optional<@Size(max = 100) String> full,

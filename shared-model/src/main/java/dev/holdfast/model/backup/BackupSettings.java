@@ -16,11 +16,14 @@ import java.util.function.BiFunction;
 /**
  * Backups and WAL archiving of a PostgreSQL cluster.
  *
- * @param engine default {@code PGBACKREST}
- * @param secondRepository also receives all WAL, and has backups of its own on the same schedule
- * @param schedule default: a full backup on Sundays and a differential backup on other days, at 01:00 UTC
- * @param retention default: a window of 14 days
- * @param parallelism the number of pgBackRest processes; default: one per CPU core, up to 4
+ * @param engine program that writes the repositories. {@code BUILT_IN} needs no pgBackRest, but takes only full,
+ *     uncompressed backups to an unencrypted directory. Defaults to {@code PGBACKREST}.
+ * @param repository location of the backups and the archived WAL
+ * @param secondRepository another location that receives all WAL, and has backups of its own. Defaults to none.
+ * @param schedule defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC
+ * @param retention which backups are kept. Snapshots and the last verified backup are kept in addition.
+ * @param parallelism number of pgBackRest processes. Defaults to one per CPU core, up to 4.
+ * @param pgbackrest options of pgBackRest, for both repositories. Defaults to the default of each option.
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)

@@ -10,9 +10,10 @@ import java.util.Optional;
 /**
  * A bucket in Google Cloud Storage.
  *
- * @param path the prefix of all objects; default {@code /holdfast}
- * @param serviceAccountKey the content of a JSON key file; a secret. Without it, credentials come from the metadata
- *     server of the instance or pod
+ * @param bucket name of an existing bucket
+ * @param path prefix of all objects. Defaults to {@code /holdfast}.
+ * @param serviceAccountKey content of a service account's JSON key file. Masked in responses. Defaults to the service
+ *     account of the instance or pod.
  */
 public record GcsBucket(
         @NotNull @Pattern(regexp = "[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]", message = "must be a valid bucket name")

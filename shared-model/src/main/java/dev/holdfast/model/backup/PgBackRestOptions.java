@@ -11,10 +11,11 @@ import java.util.Optional;
  * The pgBackRest options that a declaration may set. Others could drop WAL or delete backups without Holdfast's checks.
  * See https://pgbackrest.org/configuration.html.
  *
- * @param stanza default: the cluster's ID
- * @param archiveAsync whether waiting WAL segments are uploaded in parallel; default false
- * @param compressType default {@code ZST}
- * @param compressLevel default 1
+ * @param stanza name under which the repositories store the cluster. Defaults to the cluster's ID.
+ * @param archiveAsync whether waiting WAL segments are uploaded in parallel. WAL is never dropped. Defaults to
+ *     {@code false}.
+ * @param compressType compression of new backups and WAL. Defaults to {@code ZST}.
+ * @param compressLevel compression level. Defaults to {@code 1}.
  */
 public record PgBackRestOptions(
         Optional<

@@ -14,15 +14,16 @@ import java.util.stream.Stream;
  * The point to which a database is restored. At most one of {@code time}, {@code lsn}, {@code restorePoint} and
  * {@code snapshot} is set; without any, all archived WAL is replayed.
  *
- * @param time restores the transactions that committed up to and including this time
+ * @param time restores the transactions that committed up to and including this time. Set at most one of {@code time},
+ *     {@code lsn}, {@code restorePoint} and {@code snapshot}; without any, all archived WAL is replayed.
  * @param lsn replays WAL up to and including the record at this LSN
- * @param restorePoint a name that was passed to {@code pg_create_restore_point}
+ * @param restorePoint name that was passed to {@code pg_create_restore_point}
  * @param snapshot restores the state at the end of this snapshot
- * @param backup the label of the backup to start from; default: the best one for the target
- * @param timeline default: the timeline that the cluster was on at {@code time}, or else that of its primary;
- *     required if that is ambiguous
- * @param repository default: the better one for a restore (see {@link RepositoryChoice}), and the first for a
- *     verification
+ * @param backup label of the backup to start from. Defaults to the best one for the target.
+ * @param timeline timeline to follow. Defaults to the one that the cluster was on at {@code time}, or else that of its
+ *     primary. Required if that is ambiguous.
+ * @param repository repository to read. A restore defaults to the readable one whose WAL extends furthest, and a
+ *     verification to {@code FIRST}.
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)

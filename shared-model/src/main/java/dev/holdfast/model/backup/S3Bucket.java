@@ -11,13 +11,16 @@ import java.util.Optional;
 /**
  * A bucket of an S3-compatible object store, which must be reachable over TLS.
  *
- * @param endpoint such as {@code https://s3.eu-west-1.amazonaws.com}
- * @param region default {@code us-east-1}
- * @param path the prefix of all objects; default {@code /holdfast}
- * @param pathStyle whether the bucket is part of the path instead of the host name; default false
- * @param accessKeyId without it and {@code webIdentity}, credentials come from the instance's IAM role
- * @param secretAccessKey a secret
- * @param caCertificate PEM certificates that replace the system's trust store
+ * @param endpoint HTTPS URL of the service, such as {@code https://s3.eu-west-1.amazonaws.com}
+ * @param bucket name of an existing bucket
+ * @param region region of the bucket. Defaults to {@code us-east-1}.
+ * @param path prefix of all objects. Defaults to {@code /holdfast}.
+ * @param pathStyle whether the bucket is part of the path instead of the host name. Defaults to {@code false}.
+ * @param accessKeyId access key ID. Defaults to {@code webIdentity}, or else the credentials of the instance's IAM
+ *     role.
+ * @param secretAccessKey secret access key. Masked in responses.
+ * @param webIdentity IAM role that is assumed with an OpenID Connect token, instead of an access key. Defaults to none.
+ * @param caCertificate PEM certificates that replace the system's trust store. Defaults to none.
  */
 public record S3Bucket(
         @NotNull
@@ -54,7 +57,9 @@ public record S3Bucket(
     /**
      * A role that is assumed through {@code AssumeRoleWithWebIdentity} at sts.amazonaws.com.
      *
-     * @param tokenFile the path of the OpenID Connect token on every node; default: where Amazon EKS mounts it
+     * @param roleArn ARN of the IAM role
+     * @param tokenFile path of the token on every node. Defaults to
+     *     {@code /var/run/secrets/eks.amazonaws.com/serviceaccount/token}.
      */
     public record WebIdentity(
             @NotNull

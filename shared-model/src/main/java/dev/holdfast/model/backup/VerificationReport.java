@@ -12,14 +12,15 @@ import java.util.Optional;
 /**
  * The result of restoring a backup into a scratch instance and checking it.
  *
- * @param backup its label; empty if no backup could be selected
- * @param restoreDuration the time until the restored database was open; empty if it never was
- * @param duration the total time, including the checks
- * @param reachedLsn where recovery ended
- * @param archivedUntil the WAL that was available for recovery had every commit up to this time
- * @param checks what passed
- * @param problems what failed; empty if the verification passed
- * @param skipped what could not be checked, and why
+ * @param startedAt start time
+ * @param backup label of the restored backup. Absent if none could be selected.
+ * @param restoreDuration time until the restored database was open. Absent if it never was.
+ * @param duration total time, including the checks
+ * @param reachedLsn LSN at which recovery ended. Absent if it failed.
+ * @param archivedUntil time up to which the available WAL had every commit
+ * @param checks checks that passed
+ * @param problems checks that failed. Empty if the verification passed.
+ * @param skipped what could not be checked, and why. It does not fail the verification.
  */
 @RecordBuilder
 public record VerificationReport(

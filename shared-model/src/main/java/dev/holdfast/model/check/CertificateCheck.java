@@ -8,8 +8,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Expiry thresholds for a node's certificate.
  *
- * @param degradedBefore the check is degraded if less validity than this remains; default: disabled
- * @param failedBefore the check fails if less validity than this remains; default: disabled
+ * @param degradedBefore remaining certificate lifetime below which the check is degraded. Disabled by default.
+ * @param failedBefore remaining certificate lifetime below which the check fails. Disabled by default.
  */
 public record CertificateCheck(
         Optional<@DurationMin(seconds = 1) @DurationMax(days = 3650) Duration> degradedBefore,

@@ -9,8 +9,8 @@ import jakarta.validation.constraints.Size;
 /**
  * The query of a DNS check. The check fails if the response has no record of the type.
  *
- * @param name a fully qualified name, such as {@code shop.example.com}
- * @param recordType default {@code A}
+ * @param name fully qualified name to query
+ * @param recordType record type that the response must contain. Defaults to {@code A}.
  */
 public record DnsCheck(
         @NotNull

@@ -11,9 +11,10 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Requires a longer recovery period from a node that fails repeatedly.
  *
- * @param limit the number of transitions to DOWN within the window that triggers damping; default 3
- * @param window default 10 min
- * @param recoveryPeriod how long the node must then pass every check before it is UP; default 5 min
+ * @param limit number of transitions to {@code DOWN} within {@code window} that triggers damping. Defaults to
+ *     {@code 3}.
+ * @param window period over which transitions are counted. Defaults to {@code 10m}.
+ * @param recoveryPeriod time for which a damped node must pass every check. Defaults to {@code 5m}.
  */
 public record FlapDamping(
         @Min(2) @Max(100) Integer limit,

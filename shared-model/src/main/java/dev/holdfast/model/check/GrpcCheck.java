@@ -8,8 +8,8 @@ import jakarta.validation.constraints.Size;
 /**
  * The settings of a gRPC check.
  *
- * @param service the service to check; default: empty, which means the whole server
- * @param tls whether the node uses TLS; default false
+ * @param service service name to check. Defaults to empty, which checks the whole server.
+ * @param tls whether to connect with TLS. Defaults to {@code false}.
  */
 public record GrpcCheck(
         @Size(max = 500) @Pattern(regexp = "[\\x21-\\x7e]*", message = "must be visible ASCII without spaces")

@@ -31,38 +31,38 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * Defines how the observers check each node of a cluster. Omitted fields take their defaults. The defaults are faster
  * for {@code POSTGRESQL}, because a failover waits for the verdict.
  *
- * @param type default {@code HTTP}, or {@code POSTGRESQL} in a PostgreSQL cluster that omits the whole check
- * @param path the path that HTTP and HTTPS checks request; default {@code /}
- * @param expectedStatus the statuses that count as success, such as {@code 200-299} (default) or {@code 200,301-302}
- * @param port the port to check; default: the node's port
- * @param tlsVerify whether a check over TLS requires a trusted certificate; default true
- * @param interval the time between checks of a healthy node, at least 50 ms; default 1 s
- * @param fastInterval the time between checks from the first failure until the node is UP, between 50 ms and
- *     {@code interval}; default: see {@link #effectiveFastInterval}
- * @param timeout the timeout of one check, at most the fast interval; default 500 ms, or 200 ms for {@code POSTGRESQL}
- *     without SQL
- * @param rise the number of fast intervals during which all checks must pass to change DOWN to UP; checks run even more
- *     often during this time; default 2 (at startup, one success is sufficient)
- * @param fall the number of consecutive failures that change UP to DOWN; default 3
- * @param jitter the fraction of the interval by which a check may run early, 0 to 0.5; default 0.1. Checks never run
- *     late: see {@link #maxDetectionTime}
- * @param degradedAfter a successful check that takes longer is degraded; default: disabled
- * @param authorization a secret: the {@code Authorization} header of HTTP and HTTPS checks, or the password of
- *     {@code REDIS} and {@code POSTGRESQL} checks
- * @param http additional settings for HTTP and HTTPS checks
- * @param tcp the data that TCP and TLS checks send and expect
- * @param certificate the certificate expiry thresholds for checks over TLS
- * @param grpc the settings for GRPC checks
- * @param redis the settings for REDIS checks
- * @param dns the query of DNS checks; required for that type
- * @param heartbeat the settings for HEARTBEAT checks
- * @param flapDamping a longer recovery period for nodes that fail repeatedly; default: disabled
- * @param dependsOn clusters that the nodes require; while one is unavailable, failed checks do not count against the
- *     nodes; default: none
- * @param serverName the name that checks over TLS use for SNI, certificate verification and, unless overridden, the
- *     {@code Host} header; default: the node's address, and for SNI the name in {@link NodeTls}, if set
- * @param postgresql the SQL settings for POSTGRESQL checks; default: no SQL, so no credentials are needed
- * @param regions overrides for the nodes in specific regions; default: none
+ * @param type check protocol. Defaults to {@code HTTP}, or {@code POSTGRESQL} in a PostgreSQL cluster that omits the
+ *     whole check.
+ * @param path request path of HTTP and HTTPS checks. Defaults to {@code /}.
+ * @param expectedStatus successful status codes and ranges, such as {@code 200,301-302}. Defaults to {@code 200-299}.
+ * @param port port to check. Defaults to the node's port.
+ * @param tlsVerify whether checks over TLS verify the certificate. Defaults to {@code true}.
+ * @param interval time between checks of a healthy node, at least {@code 50ms}. Defaults to {@code 1s}.
+ * @param fastInterval time between checks after a failure, at most {@code interval}. Defaults to {@code interval}, or
+ *     {@code 250ms} for {@code POSTGRESQL} where {@code interval} and {@code timeout} allow.
+ * @param timeout timeout of one check, at most {@code fastInterval}. Defaults to {@code 500ms}, or {@code 200ms} for
+ *     {@code POSTGRESQL} without SQL.
+ * @param rise number of fast intervals in which every check must pass for an opinion to become {@code UP}. At startup,
+ *     one success is sufficient. Defaults to {@code 2}.
+ * @param fall number of consecutive failures for an opinion to become {@code DOWN}. Defaults to {@code 3}.
+ * @param jitter fraction of the interval by which a check may run early. Defaults to {@code 0.1}.
+ * @param degradedAfter response time above which a successful check is degraded. Disabled by default.
+ * @param authorization {@code Authorization} header of HTTP and HTTPS checks, or the Redis or PostgreSQL password.
+ *     Responses mask it as {@code ***}. Defaults to none.
+ * @param http options for {@code HTTP} and {@code HTTPS} checks
+ * @param tcp options for {@code TCP} and {@code TLS} checks
+ * @param certificate certificate expiry thresholds for checks over TLS
+ * @param grpc options for {@code GRPC} checks
+ * @param redis options for {@code REDIS} checks
+ * @param dns query of {@code DNS} checks. Required for that type.
+ * @param heartbeat options for {@code HEARTBEAT} checks
+ * @param flapDamping delays the recovery of a node that fails repeatedly. Disabled by default.
+ * @param dependsOn clusters that the nodes depend on. While one is down, only refused connections count as failed
+ *     checks. Defaults to none.
+ * @param serverName name used for SNI, certificate verification and the {@code Host} header over TLS. Defaults to the
+ *     node's host, with {@code tls.serverName} for the handshake if set.
+ * @param postgresql SQL options for {@code POSTGRESQL} checks. Defaults to none, which requires no credentials.
+ * @param regions overrides by region ID. Defaults to none.
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)

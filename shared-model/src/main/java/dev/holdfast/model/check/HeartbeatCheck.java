@@ -9,7 +9,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The settings of a heartbeat check.
  *
- * @param ttl the check fails if no heartbeat has arrived for this long; default 30 s
+ * @param ttl time without a heartbeat after which the check fails. Defaults to {@code 30s}.
  */
 public record HeartbeatCheck(
         @DurationMin(seconds = 1) @DurationMax(hours = 24) Duration ttl) {

@@ -16,12 +16,14 @@ import java.util.Optional;
  * Additional request settings and response assertions for an HTTP or HTTPS check. Only the first 64 KiB of the body are
  * inspected.
  *
- * @param method default {@code GET}
- * @param headers request headers, which may include {@code Host}; all other values are secrets
- * @param expectedHeaders headers that the response must have, with these values
- * @param expectedText text that the body must contain
- * @param expectedPattern an RE2 regular expression that must match somewhere in the body
- * @param expectedJson values that the body must have, by JSONPath; numbers and booleans are compared as text
+ * @param method request method. Defaults to {@code GET}.
+ * @param headers request headers, which may include {@code Host}. Other values are shown as {@code ***}. Defaults to
+ *     none.
+ * @param expectedHeaders required response headers and their values. Defaults to none.
+ * @param expectedText text required in the first 64 KiB of the body. Defaults to none.
+ * @param expectedPattern RE2 expression that must match in the first 64 KiB of the body. Defaults to none.
+ * @param expectedJson required values in the body, by the JSONPath of a single value. Numbers and booleans are compared
+ *     as text. Defaults to none.
  */
 public record HttpCheck(
         Method method,

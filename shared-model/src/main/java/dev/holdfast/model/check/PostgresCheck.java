@@ -13,15 +13,15 @@ import java.util.Optional;
  * The SQL part of a POSTGRESQL check, which runs after the server has responded. The session is read-only and is reused
  * between checks.
  *
- * @param user the login user, with {@link HealthCheck#authorization} as the password; {@code maximumLag} requires the
- *     role {@code pg_monitor}
- * @param database default {@code postgres}
- * @param tls whether TLS is required; the certificate must be trusted and match the node's address unless
- *     {@link HealthCheck#tlsVerify} is off; default false, which leaves the choice to the server
- * @param role default {@link Role#ANY}
- * @param maximumLag the maximum lag of a standby, in bytes of WAL; default: no limit
- * @param query a single SELECT that must succeed; default: none
- * @param expected the first value that the query must return, as text; default: any
+ * @param user login role. Its password is {@code check.authorization}. With {@code maximumLag}, it needs the role
+ *     {@code pg_monitor}.
+ * @param database database to connect to. Defaults to {@code postgres}.
+ * @param tls whether TLS is required. Unless {@code check.tlsVerify} is false, the certificate must be trusted and
+ *     match the node's address. Defaults to {@code false}, which leaves the choice to the server.
+ * @param role required replication role. Defaults to {@code ANY}.
+ * @param maximumLag maximum WAL lag of a standby, in bytes. Requires {@code pg_monitor}. Unlimited by default.
+ * @param query one SELECT that must succeed. Defaults to none.
+ * @param expected required first value of the result, as text. Defaults to any.
  */
 public record PostgresCheck(
         @NotBlank @Size(max = 63) String user,

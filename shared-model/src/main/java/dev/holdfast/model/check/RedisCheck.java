@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The settings of a Redis check.
  *
- * @param role the required role; default: any
+ * @param role required replication role. Defaults to any.
  */
 public record RedisCheck(Optional<Role> role) {
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * The data that a TCP or TLS check sends and expects after connecting.
  *
- * @param send default: nothing, for servers that send first
- * @param expect text that the response must contain; default: connecting is sufficient
+ * @param send text sent after connecting. Defaults to none, for servers that send first.
+ * @param expect text required in the response. Defaults to none, so connecting is sufficient.
  */
 public record TcpCheck(
         Optional<@Size(min = 1, max = 4096) String> send, Optional<@Size(min = 1, max = 4096) String> expect) {}

@@ -8,9 +8,8 @@ import java.net.URI;
 /**
  * The file of a release.
  *
- * @param url the {@code http} or {@code https} URL from which hosts download the file; its user information and
- *     query are secrets
- * @param sha256 the digest in hexadecimal; a file with a different digest is never started
+ * @param url HTTP or HTTPS download URL. Its user information and query are secrets.
+ * @param sha256 SHA-256 digest in lowercase hexadecimal. A file that does not match is never run.
  */
 public record Artifact(
         @NotNull URI url,

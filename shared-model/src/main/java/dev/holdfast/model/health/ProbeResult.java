@@ -7,9 +7,10 @@ import java.time.temporal.ChronoUnit;
 /**
  * The result of one health check of one node.
  *
- * @param at when the check ended, on the observer's clock
- * @param latency the duration, rounded up to whole milliseconds
- * @param detail a human-readable description, such as {@code "503 from GET /health"}; at most 300 characters
+ * @param outcome check result. {@code REFUSED} is a refused connection; {@code OVERDUE} is a missed heartbeat.
+ * @param at completion time, by the observer's clock
+ * @param latency duration of the check, rounded up to milliseconds
+ * @param detail human-readable observation, up to 300 characters
  */
 public record ProbeResult(ProbeOutcome outcome, Instant at, Duration latency, String detail) {
 

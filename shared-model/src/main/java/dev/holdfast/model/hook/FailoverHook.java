@@ -16,11 +16,15 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * A webhook that is called with POST when a primary is replaced. The body describes the failover, and any 2xx status
  * means success. Transient failures are retried within {@code timeout}, with the same {@code Idempotency-Key}.
  *
- * @param name unique among the hooks of a cluster
- * @param url http or https, without user, password or query; visible to all users
- * @param timeout the total for all attempts of one run; default 2 s for BEFORE and 10 s for AFTER
- * @param onFailure default {@code CONTINUE}
- * @param authorization the value of the {@code Authorization} header, such as {@code "Bearer …"}; a secret
+ * @param name name, unique within the cluster
+ * @param url HTTP or HTTPS URL that receives a POST. Must not contain credentials or a query.
+ * @param when when the hook is called. A switchover waits for {@code BEFORE} hooks; a failover does not.
+ * @param timeout total time allowed, including retries. Defaults to {@code 2s} for {@code BEFORE}, {@code 10s} for
+ *     {@code AFTER}.
+ * @param onFailure {@code CONTINUE} records the failure. {@code ABORT} aborts a switchover, but never a failover.
+ *     Defaults to {@code CONTINUE}.
+ * @param authorization value of the {@code Authorization} header. Responses mask it as {@code ***}; send {@code ***} to
+ *     keep the stored value. Defaults to none.
  */
 public record FailoverHook(
         @NotNull

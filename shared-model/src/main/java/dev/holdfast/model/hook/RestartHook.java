@@ -16,9 +16,11 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * the restart has begun; the call is then repeated with the same {@code Idempotency-Key} until the old process has
  * exited.
  *
- * @param url http or https, without user, password or query; {@code {node}} expands to the node ID
- * @param timeout the timeout of one call; default 60 s
- * @param authorization the value of the {@code Authorization} header, such as {@code "Bearer …"}; a secret
+ * @param url HTTP or HTTPS URL that receives a POST, with {@code {node}} substituted. Must not contain credentials or a
+ *     query. 200 or 204 means that the old process has exited; after 202 the call is repeated.
+ * @param timeout timeout of one call. Defaults to {@code 60s}.
+ * @param authorization value of the {@code Authorization} header. Responses mask it as {@code ***}; send {@code ***} to
+ *     keep the stored value. Defaults to none.
  */
 public record RestartHook(
         @NotNull

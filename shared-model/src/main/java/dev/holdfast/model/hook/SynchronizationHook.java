@@ -12,9 +12,9 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * An endpoint on the node's own address that is polled with GET. The node receives traffic only after it returns 200.
  *
- * @param path the path on the node
- * @param interval the time between requests; default 1 s
- * @param timeout the timeout of one request; default 2 s
+ * @param path path on the node that is polled with GET until it returns 200
+ * @param interval time between requests. Defaults to {@code 1s}.
+ * @param timeout timeout of one request. Defaults to {@code 2s}.
  */
 public record SynchronizationHook(
         @NotNull

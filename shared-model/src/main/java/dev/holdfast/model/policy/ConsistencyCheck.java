@@ -8,10 +8,10 @@ import jakarta.validation.constraints.Size;
 /**
  * A query that must return the same result on the primary and its standbys.
  *
- * @param name unique among the checks of a cluster
- * @param database the database in which the query runs
- * @param sql a single SELECT that returns one row; it runs in a read-only transaction with only the privileges of
- *     {@code pg_read_all_data}
+ * @param name name, unique within the cluster
+ * @param database database in which the query runs
+ * @param sql one SELECT, without a semicolon, that returns one row. Runs read-only with the privileges of
+ *     {@code pg_read_all_data}.
  */
 public record ConsistencyCheck(
         @NotNull

@@ -20,16 +20,23 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The failover settings of a cluster. Omitted fields take their defaults.
  *
- * @param durability default {@code QUORUM}
- * @param synchronousStandbys the number of standbys that acknowledge each write, at least 1; ignored in async mode;
- *     default 1
- * @param onCrash the action when the agent reports that the primary has exited; default {@code FAIL_OVER}
- * @param maximumLagOnFailover async mode: the bytes of WAL that may be lost without operator approval; default 1048576
- *     (1 MiB)
- * @param hooks the hooks that are called before and after a failover; default: none
- * @param verification the consistency checks that run after a failover; default: none
- * @param onStandbyLoss the behavior of a quorum primary that has no standby; default {@code WAIT}
- * @param failureDomain the largest unit whose loss a quorum cluster must survive; default {@code NODE}
+ * @param durability {@code QUORUM} uses synchronous replication. {@code ASYNC} can lose acknowledged writes.
+ *     {@code FENCE} is for webhook clusters only. Defaults to {@code QUORUM}.
+ * @param synchronousStandbys number of standbys that must flush each commit in {@code QUORUM} durability. Defaults to
+ *     {@code 1}.
+ * @param onCrash action when the primary's server exits. {@code FAIL_OVER} falls back to a restart if too few standbys
+ *     are ready. Defaults to {@code FAIL_OVER}.
+ * @param maximumLagOnFailover maximum WAL lag for an automatic failover in {@code ASYNC} durability, in bytes. Defaults
+ *     to {@code 1048576}.
+ * @param timing timeouts of the failover phases
+ * @param flapping limit on repeated automatic failovers
+ * @param hooks HTTP hooks called before or after a failover or switchover. Defaults to none.
+ * @param verification consistency checks run after promotion. Defaults to none.
+ * @param onStandbyLoss what a {@code QUORUM} primary does without any standby. {@code WAIT} blocks commits.
+ *     {@code DEGRADE} acknowledges them alone until a standby has caught up. Defaults to {@code WAIT}.
+ * @param failureDomain largest unit whose loss the cluster must survive. With {@code ZONE} or {@code REGION}, which
+ *     require {@code QUORUM} durability, synchronous standbys are chosen outside that of the primary while one is
+ *     connected. Defaults to {@code NODE}.
  */
 @RecordBuilder
 @RecordBuilder.Options(inheritComponentAnnotations = false)
@@ -94,14 +101,17 @@ public record FailoverPolicy(
     /**
      * The timeouts of a failover.
      *
-     * @param freshness the maximum age at which an agent report is considered current; default 1 s
-     * @param fence the time to detach enough standbys, or to stop the primary in a switchover; default 10 s
-     * @param promote the time for the candidate to accept writes; default 10 s
-     * @param verify the time to write and read back a test row; default 10 s
-     * @param recover the time for all nodes to rejoin, after which this is left to the steady state; default 5 min
-     * @param lease async mode: how long the primary may acknowledge writes without a controller; default 10 s
-     * @param leaseMargin async mode: the allowance for clock drift before a lease counts as expired; default 1 s
-     * @param start the time for a crashed primary to restart in place before a standby is promoted; default 30 s
+     * @param freshness maximum age of a usable agent report. Defaults to {@code 1s}.
+     * @param fence time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to
+     *     {@code 10s}.
+     * @param promote time allowed for the candidate to accept writes. Defaults to {@code 10s}.
+     * @param verify time allowed to write and read back a test row. Defaults to {@code 10s}.
+     * @param recover time that the failover waits for the remaining nodes to rejoin. Defaults to {@code 5m}.
+     * @param lease time that an {@code ASYNC} primary may accept writes without contact with a controller. Defaults to
+     *     {@code 10s}.
+     * @param leaseMargin extra wait after the lease expires, to allow for clock drift. Defaults to {@code 1s}.
+     * @param start time allowed for a crashed primary to restart before another node is promoted. Defaults to
+     *     {@code 30s}.
      */
     public record Timing(
             @DurationMin(millis = 100) @DurationMax(minutes = 1)
@@ -161,8 +171,9 @@ public record FailoverPolicy(
      * Flap protection: more than {@code limit} automatic failovers within {@code window} require an operator's
      * acknowledgment.
      *
-     * @param limit default 3
-     * @param window default 1 h
+     * @param limit number of automatic failovers within {@code window} beyond which an operator must acknowledge.
+     *     Defaults to {@code 3}.
+     * @param window period over which failovers are counted. Defaults to {@code 1h}.
      */
     public record Flapping(
             @Min(1) @Max(1000) Integer limit,
@@ -182,8 +193,8 @@ public record FailoverPolicy(
      * The consistency checks that compare the new primary with a standby once writes are acknowledged again. They do
      * not block clients.
      *
-     * @param checks default: none
-     * @param timeout applies separately to each query and to the wait for the standby before it; default 5 s
+     * @param checks queries that must return the same result on the new primary and a standby. Defaults to none.
+     * @param timeout time allowed for each query, and for the standby to catch up before it. Defaults to {@code 5s}.
      */
     public record Verification(
             @Size(max = 20) List<@NotNull @Valid ConsistencyCheck> checks,

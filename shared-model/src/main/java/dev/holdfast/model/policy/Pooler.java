@@ -13,11 +13,11 @@ import java.util.Optional;
 /**
  * A PgBouncer that connects to the cluster's read-write listener, and is paused during a switchover.
  *
- * @param address the admin console; a host name stands for all addresses that it resolves to
+ * @param address host and port of PgBouncer. A host name stands for all addresses that it resolves to.
  * @param user one of PgBouncer's {@code admin_users}
- * @param password a secret; default: none
- * @param databases the names by which PgBouncer's clients reach this cluster's primary
- * @param tls present if TLS is required; otherwise TLS is used without verification if PgBouncer offers it
+ * @param password password of the user. Returned as {@code ***}, which keeps the password stored for the same address.
+ * @param databases names of the PgBouncer databases that lead to the cluster's read-write listener
+ * @param tls requires TLS. By default, TLS is used without verification if PgBouncer offers it.
  */
 public record Pooler(
         @NotNull Endpoint address,

@@ -23,12 +23,13 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The settings of a cluster of PostgreSQL servers managed by Holdfast. Omitted fields take their defaults.
  *
- * @param failover the failover policy
- * @param listeners the gateway ports that accept connections for the cluster
- * @param parameters server parameters by name; default: none
- * @param backup enables backups and WAL archiving; default: disabled
- * @param bootstrap what happens if no node has a database; default {@code INITDB}
- * @param poolers the connection poolers to pause during a switchover; default: none
+ * @param failover failover policy
+ * @param listeners TCP ports that the gateways open for this cluster. Defaults to none.
+ * @param parameters PostgreSQL parameters for all servers, by name. Defaults to none.
+ * @param backup backups and WAL archiving. Disabled by default.
+ * @param bootstrap what happens if no node has a database. {@code INITDB} creates an empty one, and {@code RESTORE}
+ *     waits for a restore. Defaults to {@code INITDB}.
+ * @param poolers PgBouncer instances that are paused during a switchover. Defaults to none.
  */
 public record PostgresSettings(
         @Valid FailoverPolicy failover,
@@ -129,14 +130,14 @@ public record PostgresSettings(
     /**
      * The TCP ports on every gateway that route to this cluster. Ports are unique across clusters.
      *
-     * @param readWrite routes to the primary of the current epoch; default: none
-     * @param readOnly routes to healthy standbys whose lag is at most {@code maximumLag}; default: none
-     * @param holdTimeout how long a new connection waits for a primary before it is refused; default 30 s
-     * @param connectTimeout the timeout of one attempt to connect to a node; default 1 s
-     * @param idleTimeout the time after which an idle connection is closed; default 0 (never)
-     * @param maxConnections the limit for this cluster on each gateway, including waiting connections; default 1000
-     * @param maximumLag the maximum lag of a standby, in bytes of WAL; default 16777216 (16 MiB)
-     * @param proxyProtocol the PROXY protocol version that gateways send to nodes; default: disabled
+     * @param readWrite port that routes to the primary. Defaults to none.
+     * @param readOnly port that routes to healthy standbys within {@code maximumLag}. Defaults to none.
+     * @param holdTimeout time that a new connection waits for a primary. Defaults to {@code 30s}.
+     * @param connectTimeout timeout of one connection attempt to a node. Defaults to {@code 1s}.
+     * @param idleTimeout time after which an idle connection is closed. {@code 0s} disables it. Defaults to {@code 0s}.
+     * @param maxConnections maximum connections per gateway, including waiting ones. Defaults to {@code 1000}.
+     * @param maximumLag maximum WAL lag of a standby for read-only connections, in bytes. Defaults to {@code 16777216}.
+     * @param proxyProtocol PROXY protocol version sent to the nodes. Disabled by default.
      */
     public record Listeners(
             Optional<@Min(1) @Max(65_535) Integer> readWrite,

@@ -22,18 +22,19 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * cluster, or the required spares of an N+1 cluster. In each URL, {@code {node}} expands to the node ID and
  * {@code {address}} to its {@code host:port}. Omitted fields take their defaults.
  *
- * @param fence 200 or 204 means that the node has stopped serving until a later call allows it again; optional only in
- *     an N+1 cluster
- * @param promote 200 or 204 means that the node is active
- * @param verify called for the new active node; default: its health check is sufficient
- * @param rejoin 200 or 204 means that the node is a standby of the active node, or has rejoined an N+1 cluster;
- *     default: no call
- * @param primary the node that is active when the cluster is declared; default: the node with the highest priority
- * @param timeout the timeout of one call; default 5 s
- * @param authorization the value of the {@code Authorization} header of each call; a secret
- * @param timing the failover timeouts
- * @param flapping the number of automatic failovers after which an operator's acknowledgment is required
- * @param hooks the hooks that are called before and after a failover; default: none
+ * @param fence URL that stops a node from serving. 200 or 204 means that the node has stopped until a later call allows
+ *     it to serve. Required except in N+1 clusters. {@code {node}} and {@code {address}} are substituted in all URLs.
+ * @param promote URL that makes a node active. 200 or 204 confirms it.
+ * @param verify URL that verifies the new active node. Defaults to none, so the health check decides.
+ * @param rejoin URL that returns a node to the cluster as a standby or spare. 200 or 204 means that it has rejoined.
+ *     Defaults to none.
+ * @param primary node that is active when the cluster is declared. Defaults to the node with the highest priority.
+ * @param timeout timeout of one call. Defaults to {@code 5s}.
+ * @param authorization value of the {@code Authorization} header. Responses mask it as {@code ***}; send {@code ***} to
+ *     keep the stored value. Defaults to none.
+ * @param timing timeouts of the failover phases
+ * @param flapping limit on repeated automatic failovers
+ * @param hooks HTTP hooks called before or after a failover or switchover. Defaults to none.
  */
 public record WebhookSettings(
         Optional<@Size(max = 2048) @Pattern(regexp = URL, message = URL_MESSAGE) String> fence,

@@ -9,12 +9,13 @@ import java.util.Optional;
 /**
  * A node's report on writes that other nodes may lack, and on how long it may continue to accept writes.
  *
- * @param leaseRemaining the remaining lease time, zero if expired; empty if the node needs no lease
- * @param lastKnownLsn the last known end of the cluster's WAL: the node's own if it was the primary, otherwise as last
- *     reported by its upstream; empty if unknown
- * @param divergedWal the most recent diverged WAL ranges that were replaced on this node, oldest first
- * @param drift the most recent drift that the agent has detected since it started, oldest first
- * @param conditions conditions that health checks do not detect
+ * @param leaseRemaining remaining lease time. Absent if the node needs no lease.
+ * @param lastKnownLsn last known end of the cluster's WAL: the node's own if it was the primary, otherwise as last
+ *     reported by its upstream. Absent if unknown.
+ * @param divergedWal recent ranges of diverged WAL, oldest first
+ * @param drift recent changes to the node that Holdfast did not make, oldest first. Covers only the time since the
+ *     agent started.
+ * @param conditions conditions that affect failover and that health checks do not see
  */
 public record DataLossExposure(
         Optional<Duration> leaseRemaining,

@@ -6,10 +6,10 @@ import java.util.Optional;
  * The WAL that a server had beyond the point at which the new timeline forked. On a former primary, no other node has
  * this WAL.
  *
- * @param epoch the epoch of the command that replaced the WAL
- * @param extent empty if it could not be determined
- * @param retainedDirectory the retained data directory that contains the WAL; empty until it has been replaced
- * @param rejoinMethod a human-readable description: rewound, or cloned and why; empty until the WAL has been replaced
+ * @param epoch epoch in which the diverged WAL was replaced
+ * @param extent range of the diverged WAL, if known
+ * @param retainedDirectory directory on the node that holds the old data while the agent retains it
+ * @param rejoinMethod whether the node was rewound or cloned, and why. Absent until the WAL has been replaced.
  */
 public record DivergedWal(
         long epoch, Optional<Extent> extent, Optional<String> retainedDirectory, Optional<String> rejoinMethod) {
@@ -22,9 +22,9 @@ public record DivergedWal(
     /**
      * A range of WAL.
      *
-     * @param from the LSN at which the new timeline forked
-     * @param end the end of the last complete record
-     * @param transactions the number of commits in the range, whether or not they were acknowledged to clients
+     * @param from LSN at which the histories diverged
+     * @param end end LSN of the last complete record
+     * @param transactions number of commits in the range, acknowledged or not
      */
     public record Extent(Lsn from, Lsn end, long transactions) {
 

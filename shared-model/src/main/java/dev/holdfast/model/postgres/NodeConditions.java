@@ -10,16 +10,21 @@ import java.util.Optional;
 /**
  * Conditions on a node that health checks do not see, and that affect failover.
  *
- * @param writesStalledFor how long the node's storage has completed no write; empty until the agent's write timeout has passed
- * @param applyDelay {@code recovery_min_apply_delay}; zero if replay is not delayed
- * @param logicalSlots names of the logical replication slots that the node has as the primary, or would have after promotion
- * @param commandFailure the error of a command that has failed repeatedly within the last minutes
- * @param problems every problem that the agent currently detects
- * @param confirmed the highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary
- * @param diskUsedPercent how full the file system of the data or of the WAL is, whichever is fuller; empty if unknown
- * @param positionUnknownFor how long the agent has seen no running server with a known WAL position; zero if it sees one
- * @param subscriptions names of the enabled logical replication subscriptions, as of the agent's last audit
- * @param replicationSlots the server's slots, ordered by name; empty, and not an empty list, if they could not be read
+ * @param writesStalledFor time for which storage has completed no write. Absent until the agent's write timeout has
+ *     passed.
+ * @param applyDelay value of {@code recovery_min_apply_delay}
+ * @param logicalSlots logical replication slots that the node has as the primary, or would keep if it were promoted
+ * @param commandFailure error of a command that has failed repeatedly. Absent if there is none.
+ * @param problems problems that the agent currently detects. Each is a readiness condition and fires
+ *     {@code NODE_PROBLEM}.
+ * @param confirmed highest WAL position that the agent has seen the synchronous quorum confirm to this node as the
+ *     primary
+ * @param diskUsedPercent usage of the file system of the data or the WAL, whichever is fuller. Absent if unknown.
+ * @param positionUnknownFor time for which the agent has seen no running server with a known WAL position. Zero if it
+ *     sees one.
+ * @param subscriptions names of the enabled logical replication subscriptions
+ * @param replicationSlots persistent replication slots of the server, sorted by name. Absent, rather than empty, if
+ *     they could not be read.
  */
 @RecordBuilder
 public record NodeConditions(

@@ -9,14 +9,15 @@ import java.util.Optional;
 /**
  * The status of the declared parameters on a node's server.
  *
- * @param digest the digest of the configured parameters (see {@link ServerParameters#digest}); empty during a change
- * @param rejected the latest parameters with which the server could not run; empty once others have been applied
- * @param pendingRestart the names of the parameters that take effect at the next restart
- * @param hotStandbyLimits the effective values of {@link ServerParameters#HOT_STANDBY_LIMITS}; empty if the server does not respond
- * @param overridden the declared parameters that another setting overrides for all sessions, each as its name and the
- *     source of that setting, such as "work_mem in postgresql.auto.conf"; empty if the server does not respond
- * @param overriddenInSessions the declared parameters that some roles or databases override, such as "work_mem for role
- *     shop"; at most 100, and empty if the server does not respond
+ * @param digest digest of the configured parameters. Empty during a change.
+ * @param rejected latest parameters with which the server could not run. Absent once others have been applied.
+ * @param pendingRestart parameters that take effect only after a restart
+ * @param hotStandbyLimits current values of the parameters that must not be lower on a standby than on the primary,
+ *     such as {@code max_connections}. Empty if the server does not respond.
+ * @param overridden declared parameters that another setting, such as {@code ALTER SYSTEM}, overrides for all sessions,
+ *     each with its source. Empty if the server does not respond.
+ * @param overriddenInSessions declared parameters that some roles or databases override, at most 100. They do not hold
+ *     up a rollout. Empty if the server does not respond.
  */
 public record NodeParameters(
         String digest,
@@ -41,8 +42,8 @@ public record NodeParameters(
     /**
      * Parameters that were rolled back.
      *
-     * @param digest the digest of the whole parameter set
-     * @param reason the error from PostgreSQL, including the parameter name
+     * @param digest digest of the rejected parameter set
+     * @param reason error reported by PostgreSQL
      */
     public record RejectedParameters(String digest, String reason) {}
 }

@@ -4,8 +4,9 @@ package dev.holdfast.model.postgres;
  * A current problem that a node's agent has detected. Every problem is a condition of the cluster's failover readiness,
  * and fires the alert {@code NODE_PROBLEM}.
  *
- * @param description a phrase that follows the node's name, such as "has no free WAL sender"; contains no secret, and
- *     is truncated to 1,000 characters
+ * @param type kind of problem
+ * @param description what the agent found, as a phrase that follows the node ID. Contains no secret, and has at most
+ *     1,000 characters.
  */
 public record NodeProblem(Type type, String description) {
 

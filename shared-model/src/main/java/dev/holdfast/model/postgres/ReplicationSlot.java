@@ -5,12 +5,15 @@ import java.util.Optional;
 /**
  * A persistent replication slot of a server (PostgreSQL manual, {@code pg_replication_slots}).
  *
- * @param failover whether the slot is meant to be synchronized to standbys; always false before PostgreSQL 17
- * @param synced whether it was synchronized from a primary; stays true after a promotion
- * @param active whether a client uses it
- * @param invalidated whether it is unusable, because WAL or rows that it needs were removed
- * @param retainedBytes the WAL that it retains; zero if none
- * @param xminAge the age in transactions of the oldest row version that it protects from vacuum; empty if none
+ * @param name name of the slot
+ * @param kind {@code STANDBY} for a physical slot that Holdfast created, otherwise {@code PHYSICAL} or {@code LOGICAL}
+ * @param failover whether the slot is meant to be synchronized to standbys. Always false before PostgreSQL 17.
+ * @param synced whether the slot was synchronized from a primary. Stays true after a promotion.
+ * @param active whether a client uses the slot
+ * @param invalidated whether the slot is unusable, because WAL or rows that it needs were removed
+ * @param retainedBytes bytes of WAL that the slot retains
+ * @param xminAge age in transactions of the oldest row version that the slot protects from vacuum. Absent if there is
+ *     none.
  */
 public record ReplicationSlot(
         String name,

@@ -17,19 +17,19 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The targets to which the nodes of a cluster are published.
  *
- * @param dns publication by dynamic DNS update; default: disabled
- * @param kubernetes publication as Services without selectors; default: disabled
+ * @param dns publishes A and AAAA records by dynamic DNS update. Disabled by default.
+ * @param kubernetes publishes Kubernetes Services without selectors. Disabled by default.
  */
 public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> kubernetes) {
 
     /**
      * The DNS names whose A and AAAA records are managed. At least one name must be set.
      *
-     * @param zone a zone for which the DNS server is the primary
-     * @param primary resolves to the primary
-     * @param standbys resolves to the serving standbys
-     * @param nodes resolves to all serving nodes; for clusters without a primary
-     * @param ttl the TTL of the records, in whole seconds; default 5 s
+     * @param zone DNS zone to update
+     * @param primary name that resolves to the primary
+     * @param standbys name that resolves to the serving standbys
+     * @param nodes name that resolves to all serving nodes of a cluster without a primary
+     * @param ttl TTL of the records, a duration in whole seconds. Defaults to {@code 5s}.
      */
     public record Dns(
             @NotNull DnsName zone,
@@ -58,10 +58,10 @@ public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> 
     /**
      * The Services whose EndpointSlices are managed. At least one Service must be set.
      *
-     * @param namespace the namespace of the Services
-     * @param primary the Service that routes to the primary
-     * @param standbys the Service that routes to the serving standbys
-     * @param port the port of the Services; default 5432
+     * @param namespace namespace of the Services
+     * @param primary name of the Service for the primary
+     * @param standbys name of the Service for the serving standbys
+     * @param port port of the Services. Defaults to {@code 5432}.
      */
     public record Kubernetes(
             @NotNull @Pattern(regexp = NAME) String namespace,

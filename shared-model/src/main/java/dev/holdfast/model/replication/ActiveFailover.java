@@ -8,12 +8,15 @@ import java.util.Optional;
 /**
  * The failover or switchover in progress.
  *
- * @param formerPrimary the primary when it started
- * @param target the candidate that the operator requested, if any
- * @param allowDataLoss the operator's reason for accepting possible data loss; applies to this failover only
- * @param lastFailedCandidate the last candidate that did not become primary in time
- * @param catchingUp the candidate that streams missing WAL before promotion; empty if an eligible node has all WAL
- * @param awaitingPoolers true until a switchover has attempted to pause the cluster's poolers; otherwise empty
+ * @param kind kind of role change
+ * @param formerPrimary primary at the start
+ * @param startedAt start time
+ * @param cause human-readable cause
+ * @param target candidate requested by the operator, if any
+ * @param allowDataLoss operator's reason for allowing data loss in this failover. Absent unless allowed.
+ * @param lastFailedCandidate last candidate whose promotion timed out
+ * @param catchingUp candidate that is fetching missing WAL before promotion, if any
+ * @param awaitingPoolers true while a switchover has yet to pause the declared poolers. Otherwise absent.
  */
 public record ActiveFailover(
         Kind kind,
@@ -59,8 +62,9 @@ public record ActiveFailover(
      * A standby that streams missing WAL from another standby. Stored once both nodes, and enough others, have detached
      * that the old primary can no longer acknowledge writes. That remains true for the rest of the epoch.
      *
-     * @param source the standby to stream from; empty once the node must detach again for promotion
-     * @param end a node that has WAL up to this LSN has every acknowledged write
+     * @param node node ID of the candidate
+     * @param source standby that supplies the WAL. Absent once the candidate must detach.
+     * @param end LSN that covers every acknowledged write
      */
     public record CatchingUp(NodeId node, Optional<NodeId> source, Lsn end) {
 

@@ -26,7 +26,13 @@ public record ClusterPrimary(
         Revision version)
         implements ClusterPrimaryBuilder.With {
 
-    /** Who paused automatic failover, and why. */
+    /**
+     * Who paused automatic failover, and why.
+     *
+     * @param by user who paused failover
+     * @param reason reason given for the pause
+     * @param since start time of the pause
+     */
     public record Pause(String by, String reason, Instant since) {}
 
     /** Creates an instance without a scheduled switchover or pending hooks. */

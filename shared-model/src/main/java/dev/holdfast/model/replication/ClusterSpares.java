@@ -36,7 +36,9 @@ public record ClusterSpares(
     /**
      * The activation of a spare.
      *
-     * @param replacedNode the regular node that the spare replaces; empty if it replaces no specific node
+     * @param spare node ID of the spare
+     * @param since activation time
+     * @param replacedNode node that the spare replaces, if any
      */
     public record Activation(NodeId spare, Instant since, Optional<NodeId> replacedNode) {}
 

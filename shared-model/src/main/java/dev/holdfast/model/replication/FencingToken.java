@@ -7,8 +7,8 @@ import java.util.Comparator;
  *
  * <p>The epoch alone is not sufficient: within one epoch, a delayed {@code Synchronize} could undo a newer one.
  *
- * @param epoch increases whenever the primary may change
- * @param step increases with each change to the cluster's record, across all epochs
+ * @param epoch counter that increases whenever the primary may change
+ * @param step counter that increases with each change of the primary state, across epochs
  */
 public record FencingToken(long epoch, long step) implements Comparable<FencingToken> {
 

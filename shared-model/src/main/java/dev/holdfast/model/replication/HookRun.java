@@ -7,13 +7,17 @@ import java.util.Optional;
 /**
  * A pending hook call and its payload.
  *
- * @param failover the ID of the failover, made of the cluster and the epoch in which it started
- * @param hook the name of the hook
- * @param epoch the epoch in which the hook became due
- * @param from the primary when the failover started; for a spare activation, the replaced node, if any
- * @param to the new primary, or before the failover the requested target, if any; for a spare activation, the spare
- * @param reason why the failover was started
- * @param rejectionReason why the hook rejected the switchover; if present, the call has finished
+ * @param failover failover ID, made of the cluster and the epoch in which the failover started
+ * @param hook hook name
+ * @param when whether the hook runs before or after the failover
+ * @param outcome failover status reported to the hook
+ * @param kind kind of role change
+ * @param epoch epoch in which the hook became due
+ * @param phase failover phase reported to the hook
+ * @param from previous primary, or the node that a spare replaces
+ * @param to new primary, requested candidate or activated spare
+ * @param reason cause of the failover
+ * @param rejectionReason reason that the hook rejected the switchover, if it did
  */
 public record HookRun(
         String failover,

@@ -13,10 +13,9 @@ import java.util.Set;
  * Pending clones, restarts and parameter changes on a cluster's servers, and their results. They are part of the
  * primary's record, so that commands can be derived from stored state.
  *
- * @param clones the nodes that an operator asked to clone again; each is also in {@code pendingReinit} until it is
- *     cloned
- * @param restarts the latest restart of each node, which is retained after it ends
- * @param rollout the rollout of the declared parameters; empty if none were ever declared
+ * @param clones pending reinitializations, by node ID
+ * @param restarts latest restart of each node, by node ID, including those that have ended
+ * @param rollout progress of applying the declared parameters, if any
  */
 public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> restarts, Optional<Rollout> rollout) {
 
@@ -30,17 +29,21 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
     /**
      * A requested clone.
      *
-     * @param since clones made with a lower fencing token do not satisfy the request
+     * @param since fencing token of the request. Earlier clones do not satisfy it.
+     * @param by user who requested the clone
+     * @param reason reason given
      */
     public record Clone(FencingToken since, String by, String reason) {}
 
     /**
      * A requested restart.
      *
-     * @param id identifies the restart; a server is restarted only once for each ID
-     * @param until the deadline after which the restart is aborted. Until then, an unavailable primary that is being
-     *     restarted does not trigger a failover as long as its agent responds
-     * @param detail why the restart was aborted; otherwise empty
+     * @param id restart ID. A server restarts at most once per ID.
+     * @param by user or service that requested the restart
+     * @param until deadline after which the restart is aborted. Until then, a restarting primary triggers no failover
+     *     as long as its agent responds.
+     * @param state {@code REQUESTED} while the restart is pending, then {@code DONE} or {@code ABORTED}
+     * @param detail reason that the restart was aborted. Otherwise empty.
      */
     public record Restart(String id, String by, Instant until, State state, String detail) {
 
@@ -71,9 +74,10 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
     /**
      * The rollout of the declared parameters to the servers.
      *
-     * @param digest the digest of the declared parameters
-     * @param names the names of the declared parameters and of those that an unfinished rollout was to remove
-     * @param detail why the rollout was stopped; otherwise empty
+     * @param digest digest of the declared parameters
+     * @param names parameters being set or removed
+     * @param stage progress. {@code STOPPED} means that a server rejected the parameters.
+     * @param detail reason that the rollout stopped. Otherwise empty.
      */
     public record Rollout(String digest, Set<String> names, Stage stage, String detail) {
 

@@ -5,8 +5,9 @@ import dev.holdfast.model.id.NodeId;
 /**
  * A former primary that has not returned yet, so the amount of WAL that the new primary lacks is unknown.
  *
- * @param epoch the epoch in which the new primary was designated
- * @param provenLossless whether the new primary provably has every acknowledged write
+ * @param formerPrimary former primary
+ * @param epoch epoch in which the new primary was designated
+ * @param provenLossless whether the new primary is proven to hold every acknowledged write
  */
 public record PendingDataLossCheck(NodeId formerPrimary, long epoch, boolean provenLossless) {
 

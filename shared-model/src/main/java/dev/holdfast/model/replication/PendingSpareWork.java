@@ -25,11 +25,13 @@ public record PendingSpareWork(List<Takeover> takeovers, List<Rejoin> rejoining,
     /**
      * A spare that is being activated to replace a node.
      *
-     * @param epoch the epoch in which the takeover started; unique to it
-     * @param replacedNode the regular node or active spare that is replaced; empty if no specific node is replaced
-     * @param cause why the takeover was started
-     * @param since when the step started
-     * @param blocked why the step has exceeded its timeout; otherwise empty
+     * @param epoch epoch in which the activation started
+     * @param spare node ID of the spare
+     * @param replacedNode node that the spare replaces, if any
+     * @param cause human-readable cause
+     * @param step current step
+     * @param since start time of the step
+     * @param blocked reason that the step is overdue, if it is
      */
     public record Takeover(
             long epoch,

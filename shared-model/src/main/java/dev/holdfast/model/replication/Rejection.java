@@ -1,6 +1,11 @@
 package dev.holdfast.model.replication;
 
-/** The reason why an action is not taken, as a code and a human-readable message. */
+/**
+ * The reason why an action is not taken, as a code and a human-readable message.
+ *
+ * @param code machine-readable reason
+ * @param reason human-readable reason
+ */
 public record Rejection(Code code, String reason) {
 
     public enum Code {

@@ -7,12 +7,12 @@ import java.util.Optional;
 /**
  * A switchover that an operator has scheduled.
  *
- * @param at when it is due
- * @param from the primary to replace; the schedule is void once another node is primary
- * @param target the requested candidate; empty for the best standby at that time
- * @param by the operator
- * @param reason may be empty
- * @param force whether to proceed even if failover slots are lost; empty means false
+ * @param at scheduled start time
+ * @param from primary to replace. The schedule is void if the primary changes first.
+ * @param target node to promote. If absent, the best standby is chosen.
+ * @param by user who scheduled the switchover
+ * @param reason reason given. May be empty.
+ * @param force whether it proceeds even if failover slots are lost. Absent means {@code false}.
  */
 public record ScheduledSwitchover(
         Instant at, NodeId from, Optional<NodeId> target, String by, String reason, Optional<Boolean> force) {

@@ -13,7 +13,8 @@ import java.util.TreeSet;
  * A synchronous replication quorum: {@code synchronous_standby_names = 'ANY required (standbys)'}. As a guarantee, it
  * means that every acknowledged write is on the primary and on at least {@code required} of these standbys.
  *
- * @param required the number of standbys that must flush a write before it is acknowledged; 0 guarantees nothing
+ * @param required number of standbys that must flush a commit before it is acknowledged. 0 gives no guarantee.
+ * @param standbys standbys that count toward the quorum
  */
 public record SyncQuorum(int required, Set<NodeId> standbys) {
 

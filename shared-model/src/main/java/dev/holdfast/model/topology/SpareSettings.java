@@ -12,8 +12,9 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Defines when the spares of an N+1 cluster receive traffic. Omitted fields take their defaults.
  *
- * @param required the number of nodes that must be serving; default: the number of regular nodes
- * @param stabilization how long a recovered node must be healthy before a spare is released; default 1 min
+ * @param required number of nodes that must receive traffic. Defaults to the number of nodes that are not spares.
+ * @param stabilization time that a recovered node must stay healthy before its spare is released. Defaults to
+ *     {@code 1m}.
  */
 public record SpareSettings(
         Optional<@Min(1) @Max(5000) Integer> required,

@@ -13,15 +13,14 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The load balancing settings of a cluster.
  *
- * @param policy default {@code WEIGHTED_ROUND_ROBIN}
- * @param hashKey the request attribute that {@code CONSISTENT_HASH} uses; default: the client address
- * @param panicThreshold if less than this percentage of the serving nodes is available, traffic is balanced across all
- *     of them; default 50; 0 disables panic mode
- * @param preferZone whether gateways with a configured zone prefer nodes in it, in proportion to its capacity; default
- *     false
- * @param slowStart the time over which a new node ramps up from 10% to its full share; default 0 s (disabled)
- * @param stickyCookie pins a client to one node or region; default: none
- * @param regions the preference among regions; default: none
+ * @param policy load balancing algorithm. Defaults to {@code WEIGHTED_ROUND_ROBIN}.
+ * @param hashKey request attribute hashed by {@code CONSISTENT_HASH}. Defaults to the client address.
+ * @param panicThreshold percentage of available nodes below which traffic goes to all serving nodes, regardless of
+ *     health. 0 disables it. Defaults to {@code 50}.
+ * @param preferZone whether gateways prefer nodes in their own zone, as capacity allows. Defaults to {@code false}.
+ * @param slowStart time over which a new node ramps from a tenth to its full traffic share. Defaults to {@code 0s}.
+ * @param stickyCookie cookie that pins a client to one node or region. Disabled by default.
+ * @param regions preference among regions. Defaults to none.
  */
 public record Balancing(
         BalancingPolicy policy,

@@ -9,7 +9,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The response cache settings, which apply unless a response specifies otherwise.
  *
- * @param staleIfError how long an expired response is still served if the nodes fail; default 1 h; 0 disables this
+ * @param staleIfError time after expiry for which a cached response may be served when the nodes fail. {@code 0s}
+ *     disables it. Defaults to {@code 1h}.
  */
 public record CacheSettings(
         @DurationMin(millis = 0) @DurationMax(hours = 168) Duration staleIfError) {

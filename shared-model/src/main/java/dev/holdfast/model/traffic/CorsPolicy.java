@@ -14,12 +14,13 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * The cross-origin requests that a route allows (Fetch Standard, "CORS protocol"). In each list, {@code *} allows any
  * value.
  *
- * @param allowedOrigins such as {@code https://shop.example}, or {@code https://*.shop.example} for all subdomains
- * @param allowedMethods default: GET, HEAD and POST
- * @param allowedHeaders the request headers that scripts may set; default: any
- * @param exposedHeaders the response headers that scripts may read; default: only those that browsers always expose
- * @param allowCredentials whether requests may carry cookies; default false
- * @param maxAge how long browsers may cache a preflight response; default 30 minutes
+ * @param allowedOrigins origins such as {@code https://shop.example} or {@code https://*.shop.example}, or {@code *}
+ *     for any
+ * @param allowedMethods methods, or {@code *} for any. Defaults to GET, HEAD and POST.
+ * @param allowedHeaders request headers that scripts may set. Defaults to {@code *}.
+ * @param exposedHeaders additional response headers that scripts may read. Defaults to none.
+ * @param allowCredentials whether requests may carry cookies. Defaults to false.
+ * @param maxAge how long browsers may cache a preflight response. Defaults to 30m.
  */
 public record CorsPolicy(
         @NotNull @Size(min = 1, max = 64)

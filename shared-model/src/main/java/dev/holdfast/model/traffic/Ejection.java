@@ -12,15 +12,17 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The outlier detection settings, with which a gateway ejects a node independently of health checks.
  *
- * @param consecutiveFailures the threshold for consecutive refused, reset or timed-out attempts and 502, 503 or 504
- *     responses; default 5; 0 disables ejection
- * @param failurePercent the failure rate over the last 10 s, with at least 20 requests, at which a node is ejected if
- *     the other nodes fail at less than half that rate; default 50; 0 disables this
- * @param slowAfter responses whose headers take longer count as failures for {@code failurePercent}; default: disabled
- * @param baseEjectionTime the duration of the first ejection; each consecutive ejection adds this time; default 10 s
- * @param maxEjectionTime default 5 min
- * @param maxEjectionPercent the maximum percentage of serving nodes that are ejected, including the new ejection;
- *     default 50
+ * @param consecutiveFailures consecutive failures that eject a node: connection failures, timeouts of an unresponsive
+ *     node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to
+ *     {@code 5}.
+ * @param failurePercent failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other
+ *     nodes fail at less than half that rate. 0 disables it. Defaults to {@code 50}.
+ * @param slowAfter time to response headers above which a request counts toward {@code failurePercent}. Disabled by
+ *     default.
+ * @param baseEjectionTime duration of the first ejection, added again for each consecutive one. Defaults to
+ *     {@code 10s}.
+ * @param maxEjectionTime maximum duration of an ejection. Defaults to {@code 5m}.
+ * @param maxEjectionPercent maximum percentage of serving nodes ejected at once. Defaults to {@code 50}.
  */
 public record Ejection(
         @Min(0) @Max(1000) Integer consecutiveFailures,

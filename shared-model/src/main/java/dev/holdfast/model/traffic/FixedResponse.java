@@ -9,9 +9,9 @@ import jakarta.validation.constraints.Size;
 /**
  * A response that the gateway sends without a node.
  *
- * @param status default 503
- * @param contentType default {@code text/html;charset=UTF-8}
- * @param body sent in UTF-8; default: empty
+ * @param status HTTP status. Defaults to 503.
+ * @param contentType media type of the body. Defaults to {@code text/html;charset=UTF-8}.
+ * @param body text that is sent in UTF-8. Defaults to none.
  */
 public record FixedResponse(
         @Min(200) @Max(599) Integer status,

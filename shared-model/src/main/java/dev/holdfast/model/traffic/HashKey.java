@@ -8,8 +8,8 @@ import java.util.Optional;
  * The request attribute for consistent hashing. The client's source address is used if a request lacks the attribute or
  * none is declared.
  *
- * @param header the name of a header
- * @param cookie the name of a cookie
+ * @param header name of the header to hash. Requests without it use the client address.
+ * @param cookie name of the cookie to hash. Requests without it use the client address.
  */
 public record HashKey(
         Optional<@Size(max = 100) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String> header,

@@ -11,14 +11,13 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * Per-gateway limits on request size and on in-flight requests, including response bodies and WebSockets. Requests
  * above a limit are rejected, with 503 unless stated otherwise, and do not count as node failures.
  *
- * @param nodeRequests the limit for one node; a node at its limit is skipped; default: no limit
- * @param clusterRequests the limit for the whole cluster; default: no limit
- * @param bodySize the maximum request body in bytes; larger requests are rejected with 413; default: the gateway's own
- *     setting, which is unlimited unless configured
- * @param streamIdleTimeout how long a node may send no data during a response, while the gateway is ready to read, before the
- *     response is aborted; default: no cluster-specific limit
- * @param nodeRate the requests per second that one node can serve; not enforced, but used for evacuation and
- *     autoscaling; default: unknown
+ * @param nodeRequests maximum in-flight requests per node. A node at its limit is skipped. Unlimited by default.
+ * @param clusterRequests maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default.
+ * @param bodySize maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting.
+ * @param streamIdleTimeout time for which a node may send no data during a response before the response is aborted. By
+ *     default, only {@code holdfast.gateway.limits.stream-idle-timeout} applies.
+ * @param nodeRate capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by
+ *     default.
  */
 public record Limits(
         Optional<@Min(1) @Max(1_000_000) Integer> nodeRequests,

@@ -10,8 +10,8 @@ import jakarta.validation.constraints.NotNull;
 /**
  * The request mirroring settings of a cluster. Responses to mirrored requests are discarded.
  *
- * @param cluster the target cluster, such as the next version of this one
- * @param percent the percentage of requests that are mirrored; default 100
+ * @param cluster cluster that receives the mirrored requests. Its responses are discarded.
+ * @param percent percentage of requests mirrored. Defaults to {@code 100}.
  */
 public record MirrorSettings(
         @NotNull ClusterId cluster, @Min(1) @Max(100) Integer percent) {

@@ -9,11 +9,11 @@ import java.util.Optional;
 /**
  * Defines how a server is verified: a node of a cluster whose protocol uses TLS, or a pooler.
  *
- * @param serverName the SNI name; certificates must match this name or the host of the node's address; default: that
- *     host
- * @param verify whether the certificate chain and name are verified; default true
- * @param ca the only trusted CA certificates, in PEM format; default: the trust store of the JVM
- * @param clientBundle the Spring SSL bundle with the client certificate for nodes; default: none
+ * @param serverName name sent as SNI. Certificates must match it or the host of the node's address. Defaults to that
+ *     host.
+ * @param verify whether to verify the certificate chain and name. Defaults to {@code true}.
+ * @param ca trusted CA certificates in PEM format. Defaults to the JVM's trust store.
+ * @param clientBundle Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none.
  */
 public record NodeTls(
         Optional<@Size(max = 253) @Pattern(regexp = NAME, message = NAME_MESSAGE) String> serverName,

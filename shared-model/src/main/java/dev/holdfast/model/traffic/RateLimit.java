@@ -16,10 +16,10 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The request rate limit for one client on one gateway. Excess requests are rejected with 429.
  *
- * @param requests the number of requests allowed in each {@code per}
- * @param per default 1 s
- * @param burst the number of requests allowed at once after an idle period; default: {@code requests}
- * @param client how clients are identified; default: by address
+ * @param requests requests allowed per client and gateway in each period. Excess requests receive 429.
+ * @param per length of the period. Defaults to {@code 1s}.
+ * @param burst requests allowed at once after an idle period. Defaults to the value of {@code requests}.
+ * @param client how clients are identified. Defaults to the client address.
  */
 public record RateLimit(
         @NotNull @Min(1) @Max(1_000_000) Integer requests,
@@ -30,7 +30,8 @@ public record RateLimit(
     /**
      * Identifies clients by a header value. Requests without the header are identified by address.
      *
-     * @param header the name of a header that clients cannot forge, or that has already been verified
+     * @param header header that identifies the client, which clients must not be able to forge. Requests without it use
+     *     the client address.
      */
     public record Client(
             @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.TOKEN_MESSAGE)

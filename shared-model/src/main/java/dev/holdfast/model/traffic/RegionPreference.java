@@ -14,10 +14,12 @@ import java.util.Optional;
 /**
  * Defines which regions a gateway prefers. Other regions receive the traffic that these cannot handle.
  *
- * @param policy default {@code WEIGHTED}
- * @param order the order of regions for {@code PRIORITY}, and the fallback order for {@code GEOGRAPHIC} and
- *     {@code LOCAL}; unlisted regions come last, with equal rank
- * @param clients for {@code GEOGRAPHIC}: the preferred region of each client subnet; the longest prefix wins
+ * @param policy selects the preferred region by node weights ({@code WEIGHTED}), declared sequence ({@code PRIORITY}),
+ *     connect time ({@code LATENCY}), client subnet ({@code GEOGRAPHIC}) or gateway location ({@code LOCAL}). Defaults
+ *     to {@code WEIGHTED}.
+ * @param order regions by preference for {@code PRIORITY}, and fallbacks for {@code GEOGRAPHIC} and {@code LOCAL}.
+ *     Unlisted regions come last.
+ * @param clients preferred region by client CIDR for {@code GEOGRAPHIC}. The longest prefix wins.
  */
 public record RegionPreference(
         RegionPolicy policy,

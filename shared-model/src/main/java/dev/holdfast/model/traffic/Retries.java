@@ -12,13 +12,15 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The retry policy of a cluster. A request that may have reached a node is retried only if it is idempotent.
  *
- * @param maxAttempts the total number of attempts, each on a different node; default 3; 1 disables retries
+ * @param maxAttempts maximum attempts, each on a different node. 1 disables retries. Defaults to {@code 3}.
  * @param perTryTimeout time after which an idempotent request without response headers is abandoned and sent to another
- *     node, which executes it a second time; default: none
- * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe; default true
- * @param requestTimeout the time until response headers, across all attempts, after which 504 is returned; default 30 s
- * @param budgetPercent the allowed retries, as a percentage of the requests in the last 10 s; default 20
- * @param budgetMinimumPerSecond the retries per second that are allowed regardless of request volume; default 3
+ *     node, which executes it again. Disabled by default.
+ * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to
+ *     {@code true}.
+ * @param requestTimeout time allowed until response headers over all attempts, after which the client receives 504.
+ *     Defaults to {@code 30s}.
+ * @param budgetPercent retry budget, as a percentage of the requests in the last 10 seconds. Defaults to {@code 20}.
+ * @param budgetMinimumPerSecond retries per second allowed regardless of traffic. Defaults to {@code 3}.
  */
 public record Retries(
         @Min(1) @Max(10) Integer maxAttempts,

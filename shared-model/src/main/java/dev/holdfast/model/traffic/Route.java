@@ -18,21 +18,22 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * Matches the requests for a cluster. Among the routes whose predicates match, the most specific host wins, then the
  * longest path prefix, the lowest {@code order}, and the most predicates.
  *
- * @param id the name of the route in logs; default: its host and path prefix
- * @param host a host name, {@code *.domain} for all subdomains, or {@code *} (default) for any host
- * @param pathPrefix whole path segments, starting with a slash; default {@code /}
- * @param predicates further conditions, all of which must match; default: none
- * @param order the rank among routes with the same host and path prefix, lowest first; default 0
- * @param filters changes to the request and the response; default: none
- * @param nodes labels that a node must have to receive these requests; default: none
- * @param priority the priority of these requests when the cluster is at its limit; default {@code NORMAL}
- * @param rateLimit the limit for each client; default: none
- * @param retries overrides parts of the cluster's retry policy
- * @param streamIdleTimeout overrides {@link Limits#streamIdleTimeout}
- * @param cors present if the gateway handles cross-origin requests in place of the nodes
- * @param allowHttp whether the route is also served on the port that redirects to HTTPS; default false
- * @param response sent instead of forwarding the request
- * @param fallback sent if no node responds
+ * @param id name of the route in the access log. Defaults to the host followed by the path prefix.
+ * @param host host name, {@code *.domain}, or {@code *} for any host. The most specific match wins. Defaults to
+ *     {@code *}.
+ * @param pathPrefix prefix of whole path segments. The longest match wins. Defaults to {@code /}.
+ * @param predicates Spring Cloud Gateway predicates that must all match, such as {@code Method=GET}. Defaults to none.
+ * @param order rank among the routes with the same host and path prefix, lowest first. Defaults to 0.
+ * @param filters Spring Cloud Gateway filters, such as {@code StripPrefix=1}. Defaults to none.
+ * @param nodes labels that a node must have to receive these requests. Defaults to none.
+ * @param priority load shedding priority. {@code LOW} is rejected first. Defaults to {@code NORMAL}.
+ * @param rateLimit rate limit per client. Defaults to none.
+ * @param retries overrides of the cluster's retry policy and timeouts. Defaults to none.
+ * @param streamIdleTimeout how long a node may send no data during a response. Defaults to the cluster's limit.
+ * @param cors CORS policy that the gateway applies. By default, the nodes handle cross-origin requests.
+ * @param allowHttp whether the route is also served on the port that redirects to HTTPS. Defaults to false.
+ * @param response response that is sent instead of forwarding the request. Defaults to none.
+ * @param fallback response that is sent if no node responds. Defaults to a problem document.
  */
 @RecordBuilder
 public record Route(

@@ -9,6 +9,11 @@ import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
  * Overrides fields of a cluster's {@link Retries} for one route. All routes share the cluster's retry budget.
+ *
+ * @param maxAttempts total number of attempts. Defaults to the cluster's value.
+ * @param perTryTimeout time after which an idempotent request is sent to another node. Defaults to the cluster's value.
+ * @param hedge whether safe requests to an unresponsive node are hedged. Defaults to the cluster's value.
+ * @param requestTimeout time until response headers, across all attempts. Defaults to the cluster's value.
  */
 public record RouteRetries(
         Optional<@Min(1) @Max(10) Integer> maxAttempts,

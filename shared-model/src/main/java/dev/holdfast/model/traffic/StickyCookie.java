@@ -13,9 +13,9 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * A gateway cookie that pins a client to a node or region for as long as that target is available.
  *
- * @param name the name of the cookie
- * @param scope default {@code NODE}
- * @param maxAge the cookie lifetime, up to the 400 days that browsers allow; default: until the browser is closed
+ * @param name cookie name
+ * @param maxAge cookie lifetime, up to {@code 400d}. By default, it expires when the browser closes.
+ * @param scope whether clients stay on a node or in a region. Defaults to {@code NODE}.
  */
 public record StickyCookie(
         @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.TOKEN_MESSAGE)

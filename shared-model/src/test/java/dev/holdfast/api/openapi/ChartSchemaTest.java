@@ -32,9 +32,7 @@ class ChartSchemaTest {
         define("#/components/schemas/RegionSpec");
         define("#/components/schemas/ClusterDeclaration");
         define("#/components/schemas/AlertRuleSpec");
-        definitions.set(
-                "AlertRuleId",
-                convert(api.requiredAt("/components/schemas/AlertRulesControllerAlertRuleView/properties/id")));
+        definitions.set("AlertRuleId", convert(api.requiredAt("/components/schemas/AlertRuleView/properties/id")));
         JsonNode schema = JSON.readTree(FILE);
         if (Boolean.getBoolean("holdfast.docs.write")) {
             schema.withObject("/definitions/api").set("definitions", definitions);

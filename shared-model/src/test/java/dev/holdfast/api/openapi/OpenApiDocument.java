@@ -56,7 +56,7 @@ public final class OpenApiDocument {
     }
 
     void write(String service, String json) throws IOException {
-        Files.writeString(file, "# Generated; see api.md.\n" + YAML.writeValueAsString(merge(service, json)));
+        Files.writeString(file, "# Generated; see reference/api.md.\n" + YAML.writeValueAsString(merge(service, json)));
     }
 
     void check(String service, String json) {

@@ -21,15 +21,30 @@ class OpenApiDocumentTest {
                "operationId": "putNode", "summary": "Put a node", "tags": ["Nodes"],
                "parameters": [{"name": "zone", "in": "query", "schema": {"example": "a"}}],
                "requestBody": {"content": {"application/json": {
-                 "schema": {"$ref": "#/components/schemas/dev.holdfast.api.Node.View"}}}}}}},
+                 "schema": {"$ref": "#/components/schemas/FIXTURES.Node.View"}}}}}}},
              "components": {"schemas": {
-               "dev.holdfast.model.Unused": {},
-               "dev.holdfast.api.Node.View": {"properties": {
+               "FIXTURES.Unused": {},
+               "FIXTURES.Node.View": {"properties": {
                  "weight": {"type": "integer"},
-                 "peer": {"$ref": "#/components/schemas/dev.holdfast.api.Node.View"}}}}}}""";
+                 "peer": {"$ref": "#/components/schemas/FIXTURES.Node.View"}}}}}}""".replace("FIXTURES", OpenApiDocumentTest.class.getName());
 
     private static final String OTHER_SERVICE =
             SERVICE.replace("/nodes", "/spares").replace("putNode", "putSpare");
+
+    interface Node {
+
+        /**
+         * A node.
+         *
+         * @param weight traffic share
+         * @param peer another node
+         */
+        record View(int weight, View peer, int share) {}
+    }
+
+    record NodeView() {}
+
+    record Unused() {}
 
     private OpenApiDocument document;
     private JsonNode written;
@@ -38,7 +53,6 @@ class OpenApiDocumentTest {
     void writeTwoServices(@TempDir Path docs) throws IOException {
         Path sources = Files.createDirectory(docs.resolve("openapi"));
         Files.writeString(sources.resolve("base.yaml"), "tags: [{name: Nodes}]");
-        Files.writeString(sources.resolve("properties.yaml"), "NodeView: {weight: Traffic share, peer: Peer}");
         Files.writeString(sources.resolve("parameters.yaml"), "query: {zone: {description: Zone}}");
         Files.writeString(sources.resolve("examples.yaml"), "operations: {putNode: {body: {}}, putSpare: {body: {}}}");
         document = new OpenApiDocument(docs);
@@ -58,6 +72,12 @@ class OpenApiDocumentTest {
     }
 
     @Test
+    void describesPropertiesWithTheirJavadoc() {
+        assertThat(written.at("/components/schemas/NodeView/properties").findValuesAsString("description"))
+                .containsExactly("Traffic share.", "Another node.");
+    }
+
+    @Test
     void removesExamplesFromFilters() {
         assertThat(written.requiredAt("/paths/~1nodes/put/parameters").findValues("example"))
                 .isEmpty();
@@ -67,13 +87,12 @@ class OpenApiDocumentTest {
     @CsvSource({
         "integer, string, /components/schemas/NodeView/properties/weight/type",
         "/nodes, /members, /paths//nodes",
-        "weight, share, properties.yaml lacks NodeView.share",
-        "weight, share, properties.yaml has obsolete NodeView.weight",
+        "weight, share, Node$View lacks a @param for share",
         "zone, rack, parameters.yaml lacks query.rack",
         "putNode, addNode, examples.yaml lacks a body for addNode",
         "summary, description, putNode lacks a summary",
         "Nodes, nodes-controller, base.yaml lacks the tag of putNode",
-        "Unused, NodeView, schema names"
+        "Unused, NodeView, whose schema is named NodeView"
     })
     void rejectsUndocumentedChanges(String before, String after, String error) {
         assertThatThrownBy(() -> document.check("one", SERVICE.replace(before, after)))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.testing.reference.Javadoc;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -13,20 +14,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds the descriptions and examples in {@code docs/openapi} to the generated document of one service. Single use. */
+/** Adds Javadoc and the contents of {@code docs/openapi} to the generated document of one service. Single use. */
 final class ServiceDocument {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
-
-    /** The name of a type argument is appended to that of its generic type, with a capital first letter. */
-    private static final Pattern QUALIFIED_NAME = Pattern.compile("[dD]ev\\.holdfast\\.[\\w.$]+");
 
     private static final String MERGE_PATCH = "application/merge-patch+json";
 
@@ -41,40 +38,34 @@ final class ServiceDocument {
 
     private final ObjectNode document;
     private final List<String> tags;
-    private final JsonNode properties;
+    private final Map<String, Class<?>> types = new TreeMap<>();
     private final JsonNode parameters;
     private final JsonNode examples;
     private final Set<String> errors = new TreeSet<>();
 
     ServiceDocument(Path sources, String json) {
-        assertThat(JSON.readTree(json).at("/components/schemas").propertyNames().stream()
-                        .map(ServiceDocument::shortenNames))
-                .as("schema names; rename one of the types or give it a @Schema name")
-                .doesNotHaveDuplicates();
-        document = (ObjectNode) JSON.readTree(shortenNames(json));
+        for (String name : JSON.readTree(json).at("/components/schemas").propertyNames()) {
+            String shortName = SchemaTypes.shortenNames(name);
+            assertThat(types.put(shortName, SchemaTypes.typeOf(name)))
+                    .as("another type whose schema is named %s; rename one of them", shortName)
+                    .isNull();
+        }
+        document = (ObjectNode) JSON.readTree(SchemaTypes.shortenNames(json));
         tags = YAML.readTree(sources.resolve("base.yaml")).path("tags").findValuesAsString("name");
-        properties = YAML.readTree(sources.resolve("properties.yaml"));
         parameters = YAML.readTree(sources.resolve("parameters.yaml"));
         examples = YAML.readTree(sources.resolve("examples.yaml"));
     }
 
     /** Returns the completed document, or fails with a list of everything that is missing. */
     JsonNode describe() {
-        document.at("/components/schemas").forEachEntry(this::describeSchema);
+        Javadoc.read(types.values()).forEach(this::describeType);
         listBuiltInValues(document.at("/components/schemas/JournalEventView/properties/type"), EVENT_TYPES);
         listBuiltInValues(document.at("/components/schemas/Problem/properties/code"), PROBLEM_CODES);
         document.path("paths")
                 .forEachEntry(
                         (path, item) -> item.forEach(operation -> describeOperation(path, (ObjectNode) operation)));
-        assertThat(errors).as("errors in docs/openapi").isEmpty();
+        assertThat(errors).as("errors in the sources of docs/openapi.yaml").isEmpty();
         return document;
-    }
-
-    /** Turns {@code dev.holdfast.api.replication.ReplicationView.Standby} into {@code ReplicationViewStandby}. */
-    private static String shortenNames(String text) {
-        return QUALIFIED_NAME
-                .matcher(text)
-                .replaceAll(name -> name.group().replaceAll("[dD]ev\\.([a-z]+\\.)+|[.$]", ""));
     }
 
     /** Turns a string schema, if present, into an open enum: features and newer versions add values. */
@@ -86,16 +77,19 @@ final class ServiceDocument {
         }
     }
 
-    private void describeSchema(String name, JsonNode schema) {
-        JsonNode descriptions = properties.path(name.matches("Page[A-Z].*") ? "Page" : name);
-        schema.path("properties").forEachEntry((property, definition) -> {
-            String description = descriptions.path(property).asString("");
-            require(!description.isBlank(), "properties.yaml lacks " + name + "." + property);
-            ((ObjectNode) definition).put("description", description);
+    /** Describes the schemas of a type. A generic type has one for each of its uses. */
+    private void describeType(Class<?> type, Javadoc javadoc) {
+        types.forEach((name, described) -> {
+            if (described == type) {
+                document.at("/components/schemas/" + name + "/properties").forEachEntry((property, schema) -> {
+                    String description = SchemaTypes.componentOf(type, property)
+                            .map(component -> javadoc.param(component.getName()))
+                            .orElse("");
+                    require(!description.isEmpty(), type.getName() + " lacks a @param for " + property);
+                    ((ObjectNode) schema).put("description", description);
+                });
+            }
         });
-        for (String property : descriptions.propertyNames()) {
-            require(schema.path("properties").has(property), "properties.yaml has obsolete " + name + "." + property);
-        }
     }
 
     private void describeOperation(String path, ObjectNode operation) {

@@ -47,8 +47,12 @@ class BackupsController {
 
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "backup-not-found", "No such backup");
 
-    /** A request for a backup. The type defaults to {@code FULL}, and the repository to {@code FIRST}. */
-    @Schema(name = "BackupRequest")
+    /**
+     * A request for a backup. The type defaults to {@code FULL}, and the repository to {@code FIRST}.
+     *
+     * @param type backup type. With the built-in engine, every backup is full. Defaults to {@code FULL}.
+     * @param repository repository that receives the backup. Defaults to {@code FIRST}.
+     */
     record BackupRequest(BackupType type, RepositoryName repository) {
         BackupRequest {
             type = requireNonNullElse(type, BackupType.FULL);
@@ -56,10 +60,13 @@ class BackupsController {
         }
     }
 
-    /** A request for a restore verification. The target defaults to the end of the archive. */
-    @Schema(name = "BackupVerificationRequest")
-    record VerificationRequest(@Valid RecoveryTarget target) {
-        VerificationRequest {
+    /**
+     * A request for a restore verification. The target defaults to the end of the archive.
+     *
+     * @param target point to which the scratch instance is restored. Defaults to the end of the archive.
+     */
+    record BackupVerificationRequest(@Valid RecoveryTarget target) {
+        BackupVerificationRequest {
             target = requireNonNullElse(target, RecoveryTarget.LATEST);
         }
     }
@@ -145,9 +152,10 @@ class BackupsController {
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> verify(
             @PathVariable ClusterId id,
-            @Valid @RequestBody(required = false) @Nullable VerificationRequest body,
+            @Valid @RequestBody(required = false) @Nullable BackupVerificationRequest body,
             WriteRequest write) {
-        VerificationRequest request = requireNonNullElse(body, new VerificationRequest(RecoveryTarget.LATEST));
+        BackupVerificationRequest request =
+                requireNonNullElse(body, new BackupVerificationRequest(RecoveryTarget.LATEST));
         Supplier<RepositoryListing> readable = OperationStarter.checkInAdvance(
                 () -> queries.listing(id, request.target().repository().orElse(RepositoryName.FIRST)));
         return operations.start(write, request, view -> {

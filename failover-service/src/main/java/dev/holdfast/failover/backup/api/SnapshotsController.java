@@ -48,8 +48,13 @@ class SnapshotsController {
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "snapshot-not-found", "No such snapshot");
     private static final ProblemType EXISTS = ProblemType.of(409, "snapshot-exists", "The snapshot already exists");
 
-    /** A request for a snapshot, whose name must be unique in its repository, by default the first. */
-    @Schema(name = "SnapshotRequest")
+    /**
+     * A request for a snapshot, whose name must be unique in its repository, by default the first.
+     *
+     * @param cluster cluster ID
+     * @param name snapshot name, unique in its repository
+     * @param repository repository that receives the snapshot. Defaults to {@code FIRST}.
+     */
     record SnapshotRequest(
             @NotNull ClusterId cluster,
 

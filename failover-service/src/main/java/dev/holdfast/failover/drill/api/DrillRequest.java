@@ -11,7 +11,10 @@ import java.util.Optional;
 /**
  * A request to start a drill.
  *
- * @param reason recorded in the report and the journal
+ * @param plan DR plan ID
+ * @param mode {@code DRY_RUN} only checks the steps, {@code SCRATCH} also restores into scratch instances, and
+ *     {@code LIVE} also carries out the other steps on the real system
+ * @param reason reason, recorded in the report and the journal
  */
 public record DrillRequest(
         @NotNull DrPlanId plan,

@@ -15,9 +15,22 @@ import java.util.Optional;
 /**
  * The progress or result of a drill. It is stored when the drill ends, and outlives the operation and the plan.
  *
- * @param id also the ID of the operation
- * @param notes what the drill has left changed
- * @param version the revision of the last change
+ * @param id drill ID, which is also the ID of its operation
+ * @param plan DR plan ID
+ * @param planVersion version of the plan that was drilled
+ * @param mode how much of the plan was carried out
+ * @param state how the drill ended, regardless of the objectives. {@code ABORTED} means that a safety check stopped a
+ *     live drill.
+ * @param startedBy user or schedule that started it
+ * @param reason reason that was given
+ * @param startedAt start time
+ * @param endedAt end time. Absent until it has ended.
+ * @param outcome human-readable result
+ * @param rto recovery time objective and its measurement
+ * @param rpo recovery point objective and its measurement
+ * @param steps steps of the plan, and the safety checks and rollback of a live drill
+ * @param notes what a live drill has left changed
+ * @param version revision of the last change to this resource
  */
 public record DrillReport(
         OperationId id,
@@ -60,7 +73,9 @@ public record DrillReport(
     /**
      * An objective and its measurement.
      *
-     * @param measured a lower bound if the drill measured only a part; empty if it measured nothing
+     * @param objective declared limit
+     * @param measured measured value; a lower bound if only a part was measured. Absent if nothing was.
+     * @param verdict comparison with the objective. {@code MET} requires that every relevant step was measured.
      * @param detail what was and was not measured
      */
     public record Measurement(Duration objective, Optional<Duration> measured, Verdict verdict, String detail) {
@@ -78,7 +93,16 @@ public record DrillReport(
         }
     }
 
-    /** One step of a drill. The times are those of its last attempt. */
+    /**
+     * One step of a drill. The times are those of its last attempt.
+     *
+     * @param id step ID
+     * @param kind action, such as {@code switchover}, or {@code check} if the step was not carried out
+     * @param state state of the step
+     * @param startedAt start of its last attempt
+     * @param endedAt end of its last attempt
+     * @param detail human-readable progress or result
+     */
     public record Step(
             String id,
             String kind,

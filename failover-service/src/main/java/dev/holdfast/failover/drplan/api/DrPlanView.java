@@ -12,8 +12,10 @@ import java.util.Optional;
 /**
  * The API representation of a DR plan.
  *
- * @param declaration with masked secrets
- * @param readiness the status at the last periodic assessment; empty until this version has been assessed
+ * @param id DR plan ID
+ * @param declaration declared plan, with masked secrets
+ * @param readiness status at the last periodic assessment. Absent until this version has been assessed.
+ * @param version revision of the last change to this resource
  */
 public record DrPlanView(
         DrPlanId id, DrPlanSpec declaration, Optional<DrPlanReadiness.Status> readiness, Revision version) {

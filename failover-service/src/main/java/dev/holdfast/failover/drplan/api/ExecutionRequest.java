@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A request to execute a DR plan.
  *
- * @param reason recorded in the journal; required if the plan has a restore step or allows data loss
+ * @param reason reason, recorded in the journal. Required if the plan has a restore step or allows data loss.
  */
 public record ExecutionRequest(
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>

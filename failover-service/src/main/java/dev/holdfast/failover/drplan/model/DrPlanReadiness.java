@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 /**
  * Whether a plan could be expected to succeed now.
  *
- * @param status the worst status of the checks; {@code UNKNOWN} if no step can be checked
+ * @param status worst status of the checks. {@code UNKNOWN} means that a query failed.
+ * @param assessedAt time of the assessment
+ * @param checks checks of the steps. Waits, approvals and HTTP calls have none.
  */
 public record DrPlanReadiness(Status status, Instant assessedAt, List<Check> checks) {
 
@@ -32,7 +34,14 @@ public record DrPlanReadiness(Status status, Instant assessedAt, List<Check> che
         FAILOVER
     }
 
-    /** The result of one check of one step. */
+    /**
+     * The result of one check of one step.
+     *
+     * @param step step ID
+     * @param type what was checked
+     * @param status result of the check
+     * @param detail evidence for the result
+     */
     public record Check(String step, CheckType type, Status status, String detail) {}
 
     public DrPlanReadiness {

@@ -16,7 +16,14 @@ import java.util.function.Function;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
-/** The steps that recover from a disaster, and the objectives that they must meet. */
+/**
+ * The steps that recover from a disaster, and the objectives that they must meet.
+ *
+ * @param description what the plan recovers from
+ * @param objectives targets that drills are measured against
+ * @param steps steps of the recovery
+ * @param drills limits and schedules of drills
+ */
 public record DrPlanSpec(
         Optional<@Size(max = 1000) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 description,
@@ -27,9 +34,9 @@ public record DrPlanSpec(
     /**
      * The targets of a recovery.
      *
-     * @param rto the recovery time objective: how long the plan may take
-     * @param rpo the recovery point objective: the period of acknowledged writes that may be lost
-     * @param backupAge the age of the newest backup above which a restore step is at risk; default 48 h
+     * @param rto recovery time objective, which is how long the plan may take
+     * @param rpo recovery point objective, which is the period of acknowledged writes that may be lost
+     * @param backupAge age of the newest backup above which a restore step is at risk. Defaults to {@code 48h}.
      */
     public record Objectives(
             @NotNull @DurationMin(seconds = 1) @DurationMax(days = 30)

@@ -30,10 +30,21 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * One step of a DR plan. Exactly one of the fields from {@code switchover} to {@code approval} is set.
  *
- * @param dependsOn the IDs of the steps that must succeed first; default: the preceding step
- * @param timeout the limit for one attempt; the default depends on the kind
- * @param retries how often a failed attempt is repeated; default 0
- * @param delay declared as {@code wait}, which Java reserves
+ * @param id step ID, unique within the plan. Set exactly one of the fields from {@code switchover} to {@code approval}
+ *     with it.
+ * @param dependsOn IDs of the steps that must succeed first. Defaults to the preceding step.
+ * @param timeout limit for one attempt. The default depends on the kind of step.
+ * @param retries how often a failed attempt is repeated. Defaults to 0.
+ * @param switchover moves a healthy primary without data loss
+ * @param failover replaces a primary regardless of its health
+ * @param evacuation evacuates a region, or waits for its evacuation in progress
+ * @param routingControl sets a routing control
+ * @param scale scales an application in one region, and waits until that many nodes are healthy
+ * @param restore restores a cluster from a backup. Drills restore into a scratch instance instead.
+ * @param http sends a POST request at least once, always with the same {@code Idempotency-Key}, and expects a 2xx
+ *     status
+ * @param delay waits for this duration, at most {@code 24h}
+ * @param approval waits until an operator confirms the step
  */
 public record DrStep(
         @NotNull @Pattern(regexp = DnsLabel.PATTERN, message = "must be lower-case letters, digits and inner hyphens")
@@ -81,7 +92,11 @@ public record DrStep(
     /**
      * Replaces a primary. Without {@code target} and {@code region}, the best standby is promoted.
      *
-     * @param allowDataLoss only for a failover, and ignored in drills; default false
+     * @param cluster active-passive cluster whose primary is replaced
+     * @param target node to promote. The step does nothing if it is already the primary. Defaults to the best standby.
+     * @param region region in which the primary must be. An alternative to {@code target}.
+     * @param allowDataLoss whether a failover may lose acknowledged writes. Ignored in drills. Defaults to
+     *     {@code false}.
      */
     public record Promotion(
             @NotNull ClusterId cluster, Optional<NodeId> target, Optional<RegionId> region, Boolean allowDataLoss) {
@@ -108,20 +123,40 @@ public record DrStep(
         }
     }
 
-    /** Evacuates a region. Omitted fields take the defaults of region-service. */
+    /**
+     * Evacuates a region. Omitted fields take the defaults of region-service.
+     *
+     * @param region region to evacuate
+     * @param stages cumulative percentage of traffic moved after each stage, ending at 100. Defaults to 10, 25, 50,
+     *     100.
+     * @param hold how long each stage must be healthy. Defaults to {@code 1m}.
+     * @param movePrimaries whether primaries are switched over to other regions. Defaults to {@code true}.
+     */
     public record Evacuation(
             @NotNull RegionId region,
             Optional<@Size(min = 1, max = 20) List<@NotNull @Min(1) @Max(100) Integer>> stages,
             Optional<@DurationMin(millis = 0) @DurationMax(days = 1) Duration> hold,
             Optional<Boolean> movePrimaries) {}
 
-    /** Sets a routing control. */
+    /**
+     * Sets a routing control.
+     *
+     * @param control routing control of a region, or of a cluster in a region
+     * @param state state to set
+     * @param share percentage of its normal traffic that a region receives while it is on. Defaults to 100.
+     */
     public record Routing(
             @NotNull RoutingControlId control,
             @NotNull ControlState state,
             Optional<@Min(1) @Max(100) Integer> share) {}
 
-    /** Sets the instance count of an application in a region, and waits until that many nodes are healthy. */
+    /**
+     * Sets the instance count of an application in a region, and waits until that many nodes are healthy.
+     *
+     * @param application application ID
+     * @param region region in which the application is declared
+     * @param nodes number of instances, or their minimum if the region is autoscaled
+     */
     public record Scale(
             @NotNull ClusterId application,
             @NotNull RegionId region,
@@ -130,9 +165,11 @@ public record DrStep(
     /**
      * Restores a cluster from a backup.
      *
-     * @param source the cluster whose repository is read; default: {@code cluster}
-     * @param target default: the end of the archive
-     * @param confirm must equal {@code cluster} to replace existing data
+     * @param cluster cluster that receives the data
+     * @param source declared cluster whose backups are read. Defaults to {@code cluster}.
+     * @param target point to restore to. Defaults to the end of the archive.
+     * @param node node that restores the data and becomes the primary
+     * @param confirm must repeat {@code cluster} if existing data is replaced
      */
     public record Restore(
             @NotNull ClusterId cluster,
@@ -154,9 +191,12 @@ public record DrStep(
     /**
      * Sends a POST request.
      *
-     * @param body the JSON document; default: one that identifies the plan and step
-     * @param authorization the value of the {@code Authorization} header; a secret
-     * @param skipInDrills whether live drills omit the call; default false
+     * @param url HTTP or HTTPS URL without user, password or query
+     * @param body JSON object to send. Defaults to one with the fields {@code plan}, {@code step}, {@code operation}
+     *     and {@code drill}.
+     * @param authorization value of the {@code Authorization} header. Shown as {@code ***}; send {@code ***} to retain
+     *     it.
+     * @param skipInDrills whether live drills omit the call. Defaults to {@code false}.
      */
     public record HttpCall(
             @NotNull
@@ -182,7 +222,11 @@ public record DrStep(
         }
     }
 
-    /** Waits until an operator confirms the step. */
+    /**
+     * Waits until an operator confirms the step.
+     *
+     * @param message what the operator should check or decide
+     */
     public record Approval(
             @NotBlank @Size(max = 1000) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE)
             String message) {}

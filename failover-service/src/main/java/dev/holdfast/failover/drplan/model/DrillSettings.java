@@ -15,9 +15,9 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * How a plan is drilled.
  *
- * @param maxErrorPercent a live drill aborts when more of a cluster's responses are errors; default 5
- * @param hold how long a live drill watches the recovered system before it undoes its changes; default 30 s
- * @param schedules at most one per mode; default: none
+ * @param maxErrorPercent percentage of errors in a cluster's responses above which a live drill aborts. Defaults to 5.
+ * @param hold how long a live drill watches the recovered system before it undoes its changes. Defaults to {@code 30s}.
+ * @param schedules when drills start; at most one schedule per mode
  */
 public record DrillSettings(
         @Min(0) @Max(99) Integer maxErrorPercent,
@@ -29,7 +29,9 @@ public record DrillSettings(
     /**
      * When drills of one mode start.
      *
-     * @param timeZone an IANA time zone; default UTC
+     * @param mode mode of the drills
+     * @param cron cron expression, such as {@code 0 6 * * *}
+     * @param timeZone IANA time zone of the expression. Defaults to {@code UTC}.
      */
     public record Schedule(
             @NotNull DrillMode mode,

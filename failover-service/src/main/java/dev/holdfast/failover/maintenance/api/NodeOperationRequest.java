@@ -11,9 +11,9 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Options for an operation on one node.
  *
- * @param reason recorded in the journal; required with {@code force=true}
- * @param timeout how long to wait for in-flight requests (default: the cluster's {@code drainTimeout}) or, when
- *     enabling the node, for it to receive traffic
+ * @param reason reason, recorded in the journal. Required with {@code force}.
+ * @param timeout time to wait for in-flight requests or, when enabling, for the node to receive traffic. Defaults to
+ *     the cluster's {@code drainTimeout}, or {@code holdfast.operations.healthy-timeout} ({@code 2m}) when enabling.
  */
 public record NodeOperationRequest(
         Optional<

@@ -11,7 +11,11 @@ import java.util.Optional;
 /**
  * The plan of an operation, returned by a dry run.
  *
- * @param steps the steps in the order in which they would start
+ * @param type operation type
+ * @param cluster cluster ID
+ * @param node target node. Absent for an operation on a cluster.
+ * @param parameters options that the operation would use
+ * @param steps planned steps in execution order
  */
 public record OperationPlanView(
         OperationType type,
@@ -20,7 +24,12 @@ public record OperationPlanView(
         Map<String, Object> parameters,
         List<PlannedStep> steps) {
 
-    /** One step of a plan. */
+    /**
+     * One step of a plan.
+     *
+     * @param kind action, such as {@code drain}
+     * @param node target node, if any
+     */
     public record PlannedStep(String kind, Optional<NodeId> node) {}
 
     static OperationPlanView of(Operation planned) {

@@ -19,12 +19,14 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Options for a rolling restart.
  *
- * @param maxUnavailable the maximum number of nodes out of service at a time; default 1
- * @param reason recorded in the journal; required with {@code force=true}
- * @param nodes the nodes to restart, regardless of admin state; default: all enabled nodes of the cluster
- * @param restartTimeout how long to wait for each node to restart, and again for it to pass its health checks
- * @param healthyTimeout how long to wait after that for each node to receive traffic or to replicate
- * @param primary how to restart the primary of a PostgreSQL cluster; default: switch over first
+ * @param maxUnavailable maximum number of nodes out of service at once. Defaults to {@code 1}.
+ * @param reason reason, recorded in the journal. Required with {@code force}.
+ * @param nodes nodes to restart, in any administrative state. Defaults to all enabled nodes.
+ * @param restartTimeout time allowed for each node to restart, and again to pass its checks. Defaults to
+ *     {@code holdfast.operations.restart-timeout} ({@code 5m}).
+ * @param healthyTimeout time then allowed for each node to receive traffic or replicate. Defaults to
+ *     {@code holdfast.operations.healthy-timeout} ({@code 2m}).
+ * @param primary whether a PostgreSQL primary switches over first or restarts in place. Defaults to {@code SWITCHOVER}.
  */
 public record RollingRestartRequest(
         @Min(1) @Max(1000) Integer maxUnavailable,

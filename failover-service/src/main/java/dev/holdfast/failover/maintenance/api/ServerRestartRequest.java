@@ -14,10 +14,12 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Options for restarting a PostgreSQL server.
  *
- * @param reason recorded in the journal; required with {@code force=true}
- * @param primary how to restart a primary; default: switch over first
- * @param restartTimeout how long to wait for the restart; default 5 min, or 1 min for a primary restarted in place
- * @param healthyTimeout how long to wait after that for the server to replicate
+ * @param reason reason, recorded in the journal. Required with {@code force}.
+ * @param primary whether a primary switches over first or restarts in place. Defaults to {@code SWITCHOVER}.
+ * @param restartTimeout time allowed for the restart. Defaults to {@code 5m}, or {@code 1m} for a primary restarted in
+ *     place.
+ * @param healthyTimeout time then allowed for replication to resume. Defaults to
+ *     {@code holdfast.operations.healthy-timeout} ({@code 2m}).
  */
 public record ServerRestartRequest(
         Optional<

@@ -10,7 +10,7 @@ import jakarta.validation.constraints.Size;
 /**
  * A request to acknowledge commits without a standby.
  *
- * @param reason recorded in the journal
+ * @param reason reason, recorded in the journal
  */
 public record DegradeRequest(
         @NotBlank(message = "is required and is recorded in the journal")

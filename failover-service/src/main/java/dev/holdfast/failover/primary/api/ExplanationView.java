@@ -12,15 +12,16 @@ import java.util.Optional;
 /**
  * What Holdfast would do about a cluster's primary now, and why.
  *
- * @param primary the stored state; empty until the cluster is bootstrapped
- * @param phaseDescription description of the current phase
- * @param verdict the observers' verdict on the primary
- * @param next the steps that would be taken now, each with its reason
- * @param commands the commands that would be sent now
- * @param blockedReason why the primary is not being replaced despite a problem
- * @param automaticFailoverBlockedReason why no automatic failover would start if the primary failed now; empty if one would
- * @param unreachable the error for each node whose agent is unreachable
- * @param nodes the report of each agent
+ * @param primary stored primary state. Absent before bootstrap.
+ * @param phaseDescription guarantee that holds in the current phase
+ * @param verdict observers' verdict on the primary
+ * @param next transitions that would happen now, with reasons
+ * @param commands commands that would be sent now
+ * @param blockedReason reason that the primary is not being replaced despite a fault
+ * @param automaticFailoverBlockedReason reason that automatic failover would not start if the primary failed now.
+ *     Absent if it would.
+ * @param unreachable error for each unreachable agent, by node ID
+ * @param nodes report of each agent, by node ID
  */
 public record ExplanationView(
         Optional<PrimaryView> primary,

@@ -14,11 +14,11 @@ import java.util.Optional;
 /**
  * The options of a manual failover.
  *
- * @param target the node to promote; default: the best standby
- * @param allowDataLoss promote even without proof that no acknowledged write is lost; requires the admin scope and a
- *     reason; default false
- * @param reason recorded in the journal
- * @param epoch the request is rejected in any other epoch; default: the current epoch
+ * @param target node to promote. Defaults to the best standby.
+ * @param allowDataLoss promotes even if acknowledged writes may be lost. Requires the {@code admin} scope and a reason.
+ *     Defaults to {@code false}.
+ * @param reason reason, recorded in the journal
+ * @param epoch expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
  */
 public record FailoverRequest(
         Optional<NodeId> target,

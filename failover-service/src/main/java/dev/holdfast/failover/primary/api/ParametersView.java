@@ -11,8 +11,10 @@ import java.util.Optional;
 /**
  * The parameter status of the servers in a PostgreSQL cluster.
  *
- * @param declared the parameters in the cluster declaration
- * @param rollout the rollout progress; empty if no parameters were ever declared or there is no primary
+ * @param cluster cluster ID
+ * @param declared declared PostgreSQL parameters, by name
+ * @param rollout progress of applying the parameters, if any were declared
+ * @param nodes parameter state of each node
  */
 public record ParametersView(
         ClusterId cluster,
@@ -23,9 +25,10 @@ public record ParametersView(
     /**
      * The parameter status of one server.
      *
+     * @param node node ID
      * @param current whether exactly the declared parameters are configured and in effect
-     * @param parameters as reported by the agent; empty if it is unreachable
-     * @param error why the agent could not be queried; empty if it responded
+     * @param parameters state reported by the agent. Absent if it is unreachable.
+     * @param error error from contacting the node's agent. Absent if it responded.
      */
     public record NodeParameterStatus(
             NodeId node, boolean current, Optional<NodeParameters> parameters, Optional<String> error) {}

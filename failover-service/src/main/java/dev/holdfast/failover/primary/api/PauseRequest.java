@@ -10,7 +10,7 @@ import jakarta.validation.constraints.Size;
 /**
  * A request to pause automatic failover.
  *
- * @param reason shown to other operators during the pause
+ * @param reason reason for the pause, shown to other operators
  */
 public record PauseRequest(
         @NotBlank(message = "is required and is shown to other operators during the pause")

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The state of the global pause of automatic failover.
  *
- * @param paused who paused it and why; empty if it is not paused. Individual clusters can be paused separately.
+ * @param paused global pause, if any. Clusters can also be paused individually.
  */
 public record PauseView(Optional<ClusterPrimary.Pause> paused) {
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * The options for reinitializing a standby.
  *
- * @param reason recorded in the journal
- * @param epoch the request is rejected in any other epoch; default: the current epoch
+ * @param reason reason, recorded in the journal
+ * @param epoch expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
  */
 public record ReinitializeRequest(
         Optional<

@@ -13,10 +13,10 @@ import java.util.Optional;
 /**
  * The options of a switchover.
  *
- * @param target the node to promote; default: the best standby
- * @param at the start time, at most 30 days ahead; default: immediately
- * @param reason recorded in the journal
- * @param epoch the request is rejected in any other epoch; default: the current epoch
+ * @param target node to promote. Defaults to the best standby.
+ * @param at start time, at most 30 days ahead. Defaults to now.
+ * @param reason reason, recorded in the journal
+ * @param epoch expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
  */
 public record SwitchoverRequest(
         Optional<NodeId> target,

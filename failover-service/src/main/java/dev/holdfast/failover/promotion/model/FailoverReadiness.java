@@ -7,10 +7,15 @@ import java.util.Optional;
 /**
  * Whether an automatic failover would succeed if the primary failed now, and what could be lost.
  *
- * @param candidate the standby that would most likely be promoted; empty if there is none
- * @param summary one sentence for operators
- * @param conditions obstacles first, then warnings; empty if the status is {@code READY}
- * @param failureDomains the effect of losing each region and zone; empty in the periodic assessment
+ * @param status {@code READY} if an automatic failover would restore writes, {@code AT_RISK} if it would but there are
+ *     warnings, otherwise {@code NOT_READY}
+ * @param dataLoss acknowledged writes that the loss of the primary would cost. {@code POSSIBLE} applies to
+ *     {@code ASYNC} durability.
+ * @param candidate standby that would most likely be promoted. Absent if there is none.
+ * @param summary human-readable result
+ * @param conditions blocking conditions, followed by warnings
+ * @param failureDomains effect of losing each region and zone that has a node of the cluster, an observer or a store
+ *     node
  */
 public record FailoverReadiness(
         Status status,
@@ -50,8 +55,11 @@ public record FailoverReadiness(
     /**
      * An obstacle or a warning.
      *
-     * @param blocking whether it makes the status {@code NOT_READY}
-     * @param node empty if it concerns the whole cluster
+     * @param type kind of condition
+     * @param blocking whether the condition makes the status {@code NOT_READY}
+     * @param node affected node. Absent if the condition concerns the whole cluster.
+     * @param reason human-readable observation
+     * @param remedy what an operator can do about it
      */
     public record Condition(ConditionType type, boolean blocking, Optional<NodeId> node, String reason, String remedy) {
 

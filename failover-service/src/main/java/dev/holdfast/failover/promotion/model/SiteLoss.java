@@ -9,12 +9,17 @@ import java.util.Optional;
 /**
  * What would happen to a cluster if a zone or a region were lost now.
  *
- * @param zone empty for the whole region
- * @param nodes the cluster's nodes that would be lost
- * @param writes assumes that the observers and the store remain available unless they are {@code LOST}
+ * @param region region ID
+ * @param zone zone ID. Absent for the whole region.
+ * @param nodes nodes of the cluster that would be lost
+ * @param writes whether writes would {@code CONTINUE}, {@code RESUME} automatically or be {@code BLOCKED}.
+ *     {@code UNKNOWN} while there is no running primary. Assumes that the observers and the store remain available
+ *     unless they are {@code LOST}.
  * @param dataLoss whether acknowledged writes could be missing from the remaining nodes
- * @param observers whether a majority of the observers could still vote
- * @param store {@code UNKNOWN} for an external store or a single server
+ * @param observers whether a majority of the observers would remain. {@code UNKNOWN} if their locations are not precise
+ *     enough.
+ * @param store whether two store nodes would remain. {@code UNKNOWN} for an external store or a single server.
+ * @param summary human-readable effect on writes, with its reason or assumptions
  */
 public record SiteLoss(
         RegionId region,

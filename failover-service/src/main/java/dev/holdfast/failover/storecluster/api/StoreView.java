@@ -21,10 +21,17 @@ import java.util.Optional;
 /**
  * The state of the store cluster.
  *
- * @param managed whether Holdfast runs the store as a cluster; if not, all other fields are empty
- * @param recordLocation the etcd key or ConfigMap that holds the primary record
- * @param problems why the store is not fully redundant; empty if it would survive the loss of any node
- * @param events the latest decisions, oldest first
+ * @param managed whether Holdfast runs the store as a cluster. If not, the other fields are absent or empty.
+ * @param recordLocation etcd key or ConfigMap that holds the primary record
+ * @param primary the only node that may be primary in this epoch. Absent before bootstrap.
+ * @param epoch increases whenever the primary may change
+ * @param phase phase of the failover state machine
+ * @param guaranteed synchronous quorum that is guaranteed to have every acknowledged change
+ * @param blocked reason that no action is taken despite a fault
+ * @param readiness whether the store could fail over now, which also requires etcd or the Kubernetes API
+ * @param problems reasons that the store is not fully redundant. Empty if it would survive the loss of any node.
+ * @param nodes the three nodes, as the responding replica sees them
+ * @param events up to 50 recent decisions, oldest first
  */
 public record StoreView(
         boolean managed,
@@ -55,8 +62,13 @@ public record StoreView(
     /**
      * A node of the store cluster.
      *
-     * @param state the state of its server, or {@code UNREACHABLE}; the other reported fields are then empty
-     * @param upstream the node from which a standby streams
+     * @param id node ID
+     * @param region configured region
+     * @param zone configured zone
+     * @param state state of the server, such as {@code RUNNING}, or {@code UNREACHABLE} if its agent does not respond
+     * @param role role of a running server
+     * @param upstream node from which a standby streams
+     * @param position timeline and flush LSN of a running server
      */
     public record StoreNodeView(
             NodeId id,

@@ -16,15 +16,17 @@ import java.util.Optional;
 /**
  * The primary of a cluster, as shown on the console.
  *
- * @param since when the phase began
- * @param phaseDescription a human-readable description of the phase
- * @param guaranteed the standbys, and how many of them, that are guaranteed to have every acknowledged write; empty if
- *     the cluster is not PostgreSQL
- * @param blocked why failover is blocked although the primary may be down
- * @param paused the pause of this cluster, regardless of the global pause
- * @param scheduled the scheduled switchover
- * @param pendingDataLossChecks former primaries that must return before their data loss can be measured
- * @param durabilityRisks reasons why the {@code guaranteed} standbys may lack acknowledged writes
+ * @param phase failover phase. {@code STEADY} is normal operation.
+ * @param since start time of the phase
+ * @param phaseDescription guarantee that holds in the current phase
+ * @param epoch fencing epoch
+ * @param primary node ID of the primary
+ * @param guaranteed synchronous quorum guaranteed to hold every acknowledged write. Absent for webhook clusters.
+ * @param blocked reason that failover is blocked, if it is
+ * @param paused pause of automatic failover for this cluster. Absent unless paused.
+ * @param scheduled scheduled switchover, if any
+ * @param pendingDataLossChecks former primaries that must rejoin before data loss can be measured
+ * @param durabilityRisks reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
  */
 record PrimaryStatus(
         FailoverPhase phase,
@@ -42,7 +44,9 @@ record PrimaryStatus(
     /**
      * The reason why failover is blocked.
      *
-     * @param remedy the recommended operator action
+     * @param code machine-readable reason
+     * @param reason human-readable reason
+     * @param remedy suggested operator action
      */
     record Blocked(Rejection.Code code, String reason, String remedy) {}
 

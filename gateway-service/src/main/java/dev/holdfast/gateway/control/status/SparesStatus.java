@@ -12,11 +12,11 @@ import java.util.Optional;
 /**
  * The spares of an N+1 cluster, as shown on the console.
  *
- * @param epoch increases whenever a spare is activated or released
- * @param shortfall the number of missing nodes for which no spare is available
- * @param active the spares that receive traffic
- * @param activating the spares that are being activated by webhooks
- * @param paused the pause of this cluster, regardless of the global pause
+ * @param epoch counter that increases with each activation or release
+ * @param shortfall number of missing nodes for which no spare is left
+ * @param active spares that receive traffic
+ * @param activating spares whose activation through webhooks is in progress
+ * @param paused pause of automatic failover for this cluster. Absent unless paused.
  */
 record SparesStatus(
         long epoch,

@@ -19,11 +19,13 @@ import java.util.Optional;
  * Regions, clusters and nodes as seen by one gateway. A global gateway does not know the in-flight requests and
  * ejections of the nodes behind regional gateways, and reports only whether those nodes are eligible for traffic.
  *
- * @param tableRevision the revision of the current routing table
- * @param storeReachable whether a control service that reaches the store responds; if not, this is the last known state
- * @param observersSilentSince the last heartbeat of any observer, if none is running. All nodes are then UNKNOWN, and
- *     routing uses the last verdicts
- * @param globalPause if present, automatic failover is paused for all clusters
+ * @param tableRevision revision of this gateway's routing table
+ * @param storeReachable whether the store is reachable. If not, this is the last known state.
+ * @param observersSilentSince the last heartbeat of any observer, if that is more than 30 s ago. The health of all
+ *     nodes is then {@code UNKNOWN}, and routing uses the last verdicts.
+ * @param globalPause pause of automatic failover for all clusters. Absent unless paused.
+ * @param regions status of each region
+ * @param clusters status of each cluster
  */
 public record StatusView(
         Revision tableRevision,
@@ -56,10 +58,13 @@ public record StatusView(
     /**
      * The status of a region.
      *
-     * @param off whether its routing control is off
-     * @param share the percentage of its normal traffic that it receives while it is on
-     * @param nodes the number of nodes, over all clusters
-     * @param takingTraffic the number of nodes that receive requests from this gateway
+     * @param id region ID
+     * @param displayName human-readable name
+     * @param zones failure domains within the region
+     * @param off whether the region's routing control is off
+     * @param share percentage of its normal traffic that the region receives while it is on
+     * @param nodes number of nodes in all clusters
+     * @param takingTraffic number of nodes to which this gateway routes
      */
     public record RegionStatus(
             RegionId id,
@@ -73,14 +78,17 @@ public record StatusView(
     /**
      * The status of a cluster.
      *
-     * @param healthy the number of nodes that a quorum of observers considers healthy
-     * @param takingTraffic the number of nodes that receive requests from this gateway
-     * @param down whether it has routes but no node that is eligible for traffic
-     * @param panic whether so few nodes are available that this gateway routes to all of them
-     * @param primary the primary of an active-passive cluster, if known
-     * @param spares the spares of an N+1 cluster
-     * @param lostDependency a dependency that is down; while it is, failed checks do not mark nodes unhealthy
-     * @param members sorted by ID
+     * @param id cluster ID
+     * @param nodes number of nodes
+     * @param healthy number of healthy nodes
+     * @param takingTraffic number of nodes to which this gateway routes, directly or through regional gateways
+     * @param down whether the cluster has routes, but no node that is eligible for traffic
+     * @param panic whether so few nodes are available that this gateway routes to all of them, regardless of health
+     * @param primary primary state of an active-passive cluster
+     * @param spares spare state of an N+1 cluster
+     * @param lostDependency cluster in {@code check.dependsOn} that is down. While present, only refused connections
+     *     count as failed checks.
+     * @param members nodes, sorted by ID
      */
     public record ClusterStatus(
             ClusterId id,
@@ -107,12 +115,24 @@ public record StatusView(
     /**
      * The status of a node.
      *
-     * @param health the verdict of the observers
-     * @param since when the verdict last changed; empty if there is none
-     * @param reason a human-readable reason for the verdict; empty if there is none
-     * @param takesTraffic whether this gateway sends new requests to the node
-     * @param outstanding in-flight requests from this gateway
-     * @param ejectedUntil present while outlier detection on this gateway has ejected the node
+     * @param id node ID
+     * @param region region ID
+     * @param zone zone ID within the region
+     * @param address address of the node, as {@code host:port}
+     * @param weight traffic share relative to the other nodes. 0 receives no traffic.
+     * @param role current role in the cluster
+     * @param adminState administrative state. {@code ENABLED} may receive traffic, {@code DRAINING} only finishes
+     *     in-flight requests, and {@code MAINTENANCE} is out of service.
+     * @param phase {@code SYNCHRONIZING} while the node joins, then {@code SERVING}
+     * @param health verdict of the observer quorum
+     * @param degraded whether the observers consider the node degraded, which reduces it to a tenth of its traffic
+     *     share
+     * @param since time of the last verdict change
+     * @param reason human-readable reason for the verdict
+     * @param takesTraffic whether this gateway sends new requests to the node. Behind regional gateways, whether it is
+     *     eligible.
+     * @param outstanding number of in-flight requests from this gateway
+     * @param ejectedUntil end of the node's ejection by this gateway. Absent unless ejected.
      */
     public record NodeStatus(
             NodeId id,

@@ -10,10 +10,10 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The settings of a built-in alert rule. An omitted field takes the rule's default.
  *
- * @param enabled whether the rule can fire; default true
- * @param severity the severity of new alerts
- * @param pendingPeriod how long the condition must hold before an alert fires
- * @param threshold the limit, in the unit of the rule; only for rules that have a unit
+ * @param enabled whether the rule fires. Defaults to {@code true}.
+ * @param severity severity of new alerts. The default depends on the rule.
+ * @param pendingPeriod how long the condition must hold before the alert fires. The default depends on the rule.
+ * @param threshold threshold in the rule's unit, only for a rule that has a unit. The default depends on the rule.
  */
 record AlertRuleSpec(
         Optional<Boolean> enabled,

@@ -42,7 +42,18 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Alerts")
 class AlertRulesController {
 
-    /** A rule with its effective settings. */
+    /**
+     * A rule with its effective settings.
+     *
+     * @param id rule ID
+     * @param description condition that the rule detects
+     * @param enabled whether the rule fires
+     * @param severity severity of new alerts
+     * @param pendingPeriod how long the condition must hold before the alert fires
+     * @param threshold threshold in {@code unit}. Absent if the rule has none.
+     * @param unit unit of the threshold. {@code DAYS_LEFT} fires below the threshold, and the others at or above it.
+     * @param runbookUrl link to the rule's runbook
+     */
     record AlertRuleView(
             AlertType id,
             String description,

@@ -54,7 +54,11 @@ class AlertsController {
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "alert-not-found", "No such alert");
     private static final int SCAN_BATCH = 500;
 
-    /** @param comment shown to other operators */
+    /**
+     * The acknowledgment of an alert.
+     *
+     * @param comment comment for other operators. None by default.
+     */
     record AcknowledgeRequest(
             Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                     comment) {}

@@ -65,7 +65,15 @@ class SilencesController {
     private static final ProblemType TOO_MANY =
             ProblemType.of(409, "too-many-silences", "Too many silences are active");
 
-    /** A request for a silence that starts now. It needs a rule or at least one label. */
+    /**
+     * A request for a silence that starts now. It needs a rule or at least one label.
+     *
+     * @param rule rule to silence. All rules by default.
+     * @param labels labels that an alert must have: {@code region}, {@code cluster}, {@code node}, {@code plan} or
+     *     {@code component}. Required without a rule.
+     * @param duration how long the silence lasts, up to {@code 365d}
+     * @param reason reason, shown to other operators
+     */
     record SilenceRequest(
             Optional<AlertType> rule,
             Map<

@@ -31,7 +31,13 @@ public record Alert(
         Revision version)
         implements AlertBuilder.With {
 
-    /** Records that someone is working on an alert. */
+    /**
+     * Records that someone is working on an alert.
+     *
+     * @param by name of the caller
+     * @param at time of the acknowledgement
+     * @param comment comment for other operators
+     */
     public record Acknowledgement(String by, Instant at, Optional<String> comment) {}
 
     public Alert {

@@ -10,9 +10,14 @@ import java.util.Optional;
 /**
  * Stops the notifications for matching alerts until it ends.
  *
- * @param id the revision at which it was created
- * @param rule matches all rules if empty
- * @param labels an alert must have each of these labels
+ * @param id silence ID, which is the revision at which it was created
+ * @param rule rule that is silenced. Absent if all rules are.
+ * @param labels labels that an alert must have
+ * @param reason reason
+ * @param createdBy name of the caller who created the silence
+ * @param startsAt start time
+ * @param endsAt end time
+ * @param version revision of the last change
  */
 @RecordBuilder
 public record Silence(

@@ -13,7 +13,17 @@ import java.util.TreeMap;
 /**
  * An alert as the API and webhooks present it.
  *
- * @param silencedBy the IDs of the active silences that match a firing alert
+ * @param id ID of this occurrence. A condition that returns gets a new ID.
+ * @param rule rule that fired
+ * @param state whether the condition still holds
+ * @param severity severity of the rule when the alert fired
+ * @param labels affected resource, by {@code region}, {@code cluster}, {@code node}, {@code plan} or {@code component}
+ * @param summary description of the condition when the alert fired
+ * @param runbookUrl link to the rule's runbook
+ * @param startedAt when the condition began
+ * @param resolvedAt when the alert resolved. Absent while it fires.
+ * @param acknowledgement who is working on the alert, if anyone
+ * @param silencedBy IDs of the active silences that match a firing alert
  */
 public record AlertView(
         long id,

@@ -12,10 +12,13 @@ import java.util.Optional;
 /**
  * The API representation of an application.
  *
- * @param paused why its instances and pods are left as they are; empty unless it is paused
- * @param deployment the latest deployment; empty before the first one
- * @param instances the instances that run, or are about to run, on hosts
- * @param pods the pod sets that run, or are about to run, on Kubernetes; each pod is a node of the cluster
+ * @param id application ID, which is also the ID of its cluster
+ * @param declaration declared settings
+ * @param paused why Holdfast leaves the instances and pods as they are. Absent unless the application is paused.
+ * @param deployment ID of the latest deployment. Absent before the first.
+ * @param instances running and pending instances on hosts
+ * @param pods running and pending pod sets in Kubernetes
+ * @param version revision of the last change to this resource
  */
 public record ApplicationView(
         ClusterId id,

@@ -11,9 +11,10 @@ import java.util.Optional;
 /**
  * A request to start a deployment. Either {@code release} or {@code redeploy} must be set.
  *
- * @param release a new version
- * @param redeploy an earlier deployment of the application whose release is deployed again
- * @param rollout overrides the rollout plan of the application for this deployment
+ * @param application application ID
+ * @param release release to deploy. Set either this or {@code redeploy}.
+ * @param redeploy ID of an earlier deployment whose release is deployed again
+ * @param rollout rollout plan for this deployment only. Defaults to the application's plan.
  */
 public record DeploymentRequest(
         @NotNull ClusterId application,

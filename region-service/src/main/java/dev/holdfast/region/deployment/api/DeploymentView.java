@@ -16,8 +16,18 @@ import java.util.Optional;
 /**
  * The API representation of a deployment.
  *
- * @param regions the progress in each region
- * @param outcome the reason for the current state; empty while the deployment proceeds normally
+ * @param id deployment ID
+ * @param application application ID
+ * @param release release being deployed
+ * @param rollout rollout plan in effect
+ * @param state overall state. {@code HALTED} waits for an operator after a region failed; {@code ROLLING_BACK} is a
+ *     rollback in progress.
+ * @param regions progress by region ID
+ * @param startedBy user or service that started it
+ * @param startedAt start time
+ * @param endedAt end time. Absent until it has ended.
+ * @param outcome explanation of the state. Absent while the deployment runs normally.
+ * @param version revision of the last change to this resource
  */
 public record DeploymentView(
         DeploymentId id,

@@ -16,11 +16,13 @@ import java.util.Optional;
 /**
  * The desired state of a machine that runs application instances.
  *
- * @param id optional; if present, it must match the ID in the path
- * @param agent {@code host:port} of the host's agent
- * @param address the address at which instances are reachable; default: the agent's address
- * @param firstPort the first of {@code capacity} ports that are assigned to instances; default 20000
- * @param capacity the maximum number of instances; default 10; 0 prevents new instances
+ * @param id host ID. Optional; must match the path.
+ * @param region region ID
+ * @param zone zone ID within the region
+ * @param agent address of the host's agent, as {@code host:port}
+ * @param address host name or IP address of the instances. Defaults to the agent's host.
+ * @param firstPort first of {@code capacity} consecutive ports assigned to instances. Defaults to {@code 20000}.
+ * @param capacity maximum number of instances. 0 prevents new ones. Defaults to {@code 10}.
  */
 public record HostSpec(
         Optional<HostId> id,

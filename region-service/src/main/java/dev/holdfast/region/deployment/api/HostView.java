@@ -10,7 +10,15 @@ import dev.holdfast.region.deployment.model.Host;
 /**
  * The API representation of a host.
  *
- * @param instances the number of instances that run, or are about to run, on the host
+ * @param id host ID
+ * @param region region ID
+ * @param zone zone ID within the region
+ * @param agent address of the host's agent, as {@code host:port}
+ * @param address host name or IP address of the instances
+ * @param firstPort first port assigned to instances
+ * @param capacity maximum number of instances
+ * @param instances number of running and pending instances
+ * @param version revision of the last change to this resource
  */
 public record HostView(
         HostId id,

@@ -24,9 +24,9 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * The placement and rollout settings of an application. Omitted fields take their defaults.
  *
- * @param regions the regions in which the application runs
- * @param rollout how a deployment proceeds through the regions
- * @param stopTimeout the grace period before a stopping instance is killed; default 30 s
+ * @param regions settings for each region in which the application runs, by region ID
+ * @param rollout default rollout plan for deployments
+ * @param stopTimeout time allowed for an instance to shut down before it is killed. Defaults to {@code 30s}.
  */
 public record ApplicationSpec(
         @NotEmpty @Size(max = 100) Map<RegionId, @NotNull @Valid RegionSettings> regions,
@@ -37,10 +37,12 @@ public record ApplicationSpec(
     /**
      * The settings of an application in one region.
      *
-     * @param nodes the number of instances; with {@code scaling}, the initial number
-     * @param environment environment variables for the instances
-     * @param scaling the autoscaling settings; default: no autoscaling
-     * @param resources the resources of each instance; these override the resources of a release
+     * @param nodes number of instances, or the initial number with {@code scaling}
+     * @param environment environment variables, which override those of the release. Values are shown as {@code ***}.
+     *     Defaults to none.
+     * @param scaling autoscaling settings. Requires at least one of {@code nodeRate}, {@code latency} and {@code cpu}.
+     *     Disabled by default.
+     * @param resources resources per instance, which override those of the release
      */
     public record RegionSettings(
             @NotNull @Min(0) @Max(1000) Integer nodes,

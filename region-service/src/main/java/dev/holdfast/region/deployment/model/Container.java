@@ -11,10 +11,11 @@ import java.util.Optional;
 /**
  * A release packaged as a container for Kubernetes.
  *
- * @param image an image reference, such as {@code registry.example.com/shop:1.2} or one with {@code @sha256:…}
- * @param port the port on which the container listens
- * @param cpu the CPU request as a Kubernetes quantity, such as {@code 500m}; default: none
- * @param memory the memory request and limit, such as {@code 512Mi}; default: no limit
+ * @param image image reference with a tag or digest
+ * @param port port on which the container listens
+ * @param cpu CPU request per instance, as a Kubernetes quantity such as {@code 500m}. Defaults to none.
+ * @param memory memory request and limit per instance, as a Kubernetes quantity such as {@code 512Mi}. Defaults to no
+ *     limit.
  */
 public record Container(
         @NotBlank @Size(max = 500) @Pattern(regexp = "\\S*", message = "must not contain spaces")

@@ -10,10 +10,15 @@ import java.time.Instant;
 /**
  * A running or planned copy of a release. Each instance is a node of its application's cluster.
  *
- * @param release the number of its deployment
- * @param port the host port on which it listens
- * @param since when it entered its state
- * @param version the revision of the last change; {@link Revision#NONE} until it is stored
+ * @param node node ID of the instance
+ * @param application application ID
+ * @param release number of the deployment that created it
+ * @param region region ID
+ * @param host host ID
+ * @param port port on the host
+ * @param state desired state
+ * @param since time of the last state change
+ * @param version revision of the last change to this resource
  */
 public record Instance(
         NodeId node,

@@ -9,10 +9,12 @@ import java.util.Set;
 /**
  * The running or desired Kubernetes instances of one release in a region.
  *
- * @param release the number of its deployment
- * @param replicas the desired number of pods
- * @param draining nodes that receive no new requests and are terminated first
- * @param version the revision of the last change; {@link Revision#NONE} until it is stored
+ * @param application application ID
+ * @param region region ID
+ * @param release number of the deployment that created it
+ * @param replicas desired number of pods
+ * @param draining draining nodes, which are removed first
+ * @param version revision of the last change to this resource
  */
 public record PodSet(
         ClusterId application, RegionId region, long release, int replicas, Set<NodeId> draining, Revision version) {

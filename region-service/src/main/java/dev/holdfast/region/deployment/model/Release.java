@@ -17,13 +17,13 @@ import java.util.Optional;
  * One version of an application and how it is started. Hosts run an artifact with a command; Kubernetes runs a
  * container.
  *
- * @param version a free-text version label
- * @param artifact the file that hosts run
- * @param command the program and its arguments; optional for a container. On hosts, {@code {artifact}} expands to the
- *     path of the file, {@code {port}} to the port on which the instance must listen, {@code {node}} to its ID and
- *     {@code {region}} to its region
- * @param environment environment variables; the application's regional variables override them, and {@code PORT} is
- *     also set
+ * @param version free-form version label
+ * @param artifact file to run on hosts
+ * @param command program and arguments. On hosts, {@code {artifact}}, {@code {port}}, {@code {node}} and
+ *     {@code {region}} are substituted. Optional for containers.
+ * @param environment environment variables, which those of the application's region override. {@code PORT} is set
+ *     automatically. Values are shown as {@code ***}. Defaults to none.
+ * @param container container to run in Kubernetes
  */
 public record Release(
         @NotBlank @Size(max = 100) String version,

@@ -6,8 +6,9 @@ import java.util.Optional;
 /**
  * The resources of an instance, as Kubernetes quantities.
  *
- * @param cpu the CPU guaranteed under contention, such as {@code 500m} for half a core; default: an equal share
- * @param memory the memory request and limit, such as {@code 512Mi}; default: no limit
+ * @param cpu CPU request per instance, as a Kubernetes quantity such as {@code 500m}. Defaults to none.
+ * @param memory memory request and limit per instance, as a Kubernetes quantity such as {@code 512Mi}. Defaults to no
+ *     limit.
  */
 public record Resources(
         Optional<@Pattern(regexp = Container.QUANTITY, message = "must be a quantity such as 500m or 2") String> cpu,

@@ -8,16 +8,16 @@ import java.util.Optional;
 /**
  * The progress of a deployment in one region.
  *
- * @param previousRelease the deployment whose release the region ran previously; empty if there was none
- * @param step the current step of the strategy, starting at 0
- * @param share the percentage of the region's traffic on the new release, if the strategy shifts traffic in steps
- * @param since when the phase or step started
- * @param holdingSince since when all requirements of the step have been met; empty while they are not
- * @param ready the highest number of simultaneously ready instances of the new release, or of the previous release
- *     during a rollback
- * @param progressedAt when the rollout last made progress
- * @param promoted whether an operator has ended the hold of the current step or phase
- * @param failure the reason for a rollback; empty if nothing failed, including when an operator requested it
+ * @param phase phase in this region. {@code AWAITING_SCALE_DOWN} retains the old instances for a fast rollback.
+ * @param previousRelease number of the region's previous deployment, if any
+ * @param step current strategy step, starting at 0
+ * @param share percentage of the region's traffic routed to the new release
+ * @param since start time of the phase or step
+ * @param holdingSince time since which the step's instances have been ready
+ * @param ready highest number of instances of the target release that were ready at once
+ * @param progressedAt time of the last progress
+ * @param promoted whether an operator has ended the current hold
+ * @param failure failure that caused the rollback. Absent if nothing failed, as when an operator requested it.
  */
 @RecordBuilder
 public record Rollout(

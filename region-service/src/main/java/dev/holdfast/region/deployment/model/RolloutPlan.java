@@ -15,11 +15,12 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Defines how a deployment proceeds through the regions. Omitted fields take their defaults.
  *
- * @param strategy the strategy within each region
- * @param waves groups of regions that are deployed in sequence; unlisted regions go last; default: one wave
- * @param bakeTime how long a wave must be healthy before the next one starts; default 1 min
- * @param progressDeadline how long a region may make no progress before it fails; default 10 min
- * @param onFailure default {@code HALT}
+ * @param strategy strategy within each region
+ * @param waves groups of regions, deployed in sequence. Unlisted regions go last. Defaults to all regions at once.
+ * @param bakeTime time that a wave must stay healthy before the next starts. Defaults to {@code 1m}.
+ * @param progressDeadline time without progress after which a region fails. Defaults to {@code 10m}.
+ * @param onFailure action in the other regions when one fails. The failed region always rolls back. Defaults to
+ *     {@code HALT}.
  */
 public record RolloutPlan(
         @Valid Strategy strategy,

@@ -14,12 +14,12 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * The autoscaling settings for one region. At least one target must be set. With several targets, the one that requires
  * the most instances applies.
  *
- * @param min the minimum number of instances; default 1
- * @param max the maximum number of instances
- * @param nodeRate the target requests per second for each instance
- * @param latency the target mean response time
- * @param cpu the target CPU usage of each instance, as a percentage of one core
- * @param stabilizationWindow how long fewer instances must be sufficient before scaling down; default 5 min
+ * @param min minimum number of instances. Defaults to {@code 1}.
+ * @param max maximum number of instances
+ * @param nodeRate target requests per second per instance. Defaults to none.
+ * @param latency target mean response time. Defaults to none.
+ * @param cpu target CPU usage per instance, in percent of one core. Defaults to none.
+ * @param stabilizationWindow time that load must stay low before scaling down. Defaults to {@code 5m}.
  */
 public record Scaling(
         @Min(1) @Max(1000) Integer min,

@@ -15,12 +15,13 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Defines how a region moves from one release to the next. Omitted fields take their defaults.
  *
- * @param type default {@code ROLLING}
- * @param maxSurge the maximum number of instances above the desired count during the rollout; default 1
- * @param maxUnavailable the maximum number of serving instances, of any release, below the desired count; default 0
- * @param steps the traffic steps of {@code CANARY} or {@code BLUE_GREEN}; default: see {@link Type}
- * @param scaleDownDelay how long previous instances are retained to allow an immediate rollback; default 10 min
- * @param analysis the thresholds for the new release at each step with traffic; default {@link Analysis#DEFAULT}
+ * @param type deployment strategy. Defaults to {@code ROLLING}.
+ * @param maxSurge maximum number of instances above the desired count. Defaults to {@code 1}.
+ * @param maxUnavailable maximum number of serving instances below the desired count. Defaults to {@code 0}.
+ * @param steps traffic steps. Defaults to 10, 25, 50 and 100 percent for {@code 1m} each ({@code CANARY}), or 0 percent
+ *     for {@code 10s} and then 100 ({@code BLUE_GREEN}).
+ * @param scaleDownDelay time that old instances are retained for a fast rollback. Defaults to {@code 10m}.
+ * @param analysis thresholds for comparing the new release with the previous one
  */
 public record Strategy(
         Type type,
@@ -43,9 +44,9 @@ public record Strategy(
     /**
      * One traffic step.
      *
-     * @param share the percentage of the region's traffic that the new release receives; may be 0
-     * @param hold how long the step must be healthy before the next one; default 1 min
-     * @param approval whether an operator must also promote the step; default false
+     * @param share percentage of the region's traffic routed to the new release
+     * @param hold time that the step must stay healthy. Defaults to {@code 1m}.
+     * @param approval whether an operator must also promote the step. Defaults to {@code false}.
      */
     public record Step(
             @NotNull @Min(0) @Max(100) Integer share,
@@ -62,12 +63,12 @@ public record Strategy(
      * The thresholds at which a release is considered worse than the previous one. The analysis compares the responses
      * that gateways received from both releases since the step started.
      *
-     * @param maxErrorPercent the allowed increase in error rate, in percentage points; applies from five errors;
-     *     default 5
-     * @param maxSlowdown the allowed factor on mean response time at the end of a hold; applies if the increase exceeds
-     *     50 ms; default 2
-     * @param minRequests the number of responses required before the release is evaluated; default 20, because gateways
-     *     may then eject an instance that returns only errors, after which it receives few requests
+     * @param maxErrorPercent allowed increase of the error rate, in percentage points. Applies from five errors.
+     *     Defaults to {@code 5}.
+     * @param maxSlowdown allowed ratio of mean response times. Increases of up to 50 ms always pass. Defaults to
+     *     {@code 2}.
+     * @param minRequests number of responses required before the release is evaluated. Defaults to {@code 20}, after
+     *     which gateways may eject an instance that returns only errors.
      */
     public record Analysis(
             @Min(0) @Max(100) Integer maxErrorPercent,

@@ -7,13 +7,13 @@ import java.util.Optional;
 /**
  * The estimated effect of losing a region on the other regions.
  *
- * @param nodes the number of nodes that are expected to serve in the region
- * @param requestsPerSecond the request rate that moves to other regions, as reported by gateways
- * @param share that rate as a percentage of all traffic; empty until enough gateways have reported
- * @param utilization the highest utilization of any cluster without the region, in percent; empty if no cluster
- *     declares {@code limits.nodeRate} or no measurements exist yet
- * @param overloaded clusters that would exceed their capacity; gateways reject the lowest-priority requests first
- * @param withoutRedundancy clusters that would have at most one node in service
+ * @param nodes number of nodes expected to serve in the region
+ * @param requestsPerSecond requests per second that would move to other regions
+ * @param share the region's percentage of total traffic, if known
+ * @param utilization highest cluster utilization without the region, in percent. Requires {@code limits.nodeRate}.
+ * @param overloaded clusters that would exceed their capacity. Gateways reject the requests with the lowest priority
+ *     first.
+ * @param withoutRedundancy clusters that would have at most one serving node
  * @param primaries clusters whose primary is in the region
  */
 public record EvacuationImpact(

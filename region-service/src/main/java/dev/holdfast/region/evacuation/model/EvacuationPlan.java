@@ -15,13 +15,15 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /**
  * Defines how a region is drained and failed back. Omitted fields take their defaults.
  *
- * @param stages the cumulative percentage of traffic moved after each stage, ending at 100; default 10, 25, 50, 100
- * @param hold how long each stage must be healthy before the next one; default 1 min
- * @param maxUtilization the maximum utilization of the other regions, in percent; a stage that would exceed it waits;
- *     default 85
- * @param movePrimaries whether database primaries are switched over to other regions; default true
- * @param primaries clusters whose primaries move first, in this order; default: all, ordered by ID
- * @param stabilizationWindow how long a failed region must be healthy before automatic failback; default 10 min
+ * @param stages cumulative percentage of traffic moved at each stage, increasing to 100. Defaults to
+ *     {@code [10, 25, 50, 100]}.
+ * @param hold time that each stage must stay healthy. Defaults to {@code 1m}.
+ * @param maxUtilization maximum utilization of the other regions, in percent. A stage that would exceed it waits.
+ *     Defaults to {@code 85}.
+ * @param movePrimaries whether database primaries switch over to other regions. Defaults to {@code true}.
+ * @param primaries clusters whose primaries move first, in sequence. Defaults to all, sorted by ID.
+ * @param stabilizationWindow time that a failed region must stay healthy before automatic failback. Defaults to
+ *     {@code 10m}.
  */
 public record EvacuationPlan(
         @Size(min = 1, max = 20) List<@NotNull @Min(1) @Max(100) Integer> stages,

@@ -161,7 +161,8 @@ class ConfigurationReferenceTest {
             addRecord(name + (isList ? "[]" : ""), group.get());
             return;
         }
-        String description = description(owner, component);
+        String description = Javadoc.of(owner.source(), owner.type())
+                .param(component.getName().toString());
         if (description.isEmpty()) {
             undescribed.add(name);
         }
@@ -220,17 +221,6 @@ class ConfigurationReferenceTest {
                 annotations(modifiers, "Not(Null|Blank|Empty)").findAny().isPresent()
                         && annotations(modifiers, "DefaultValue").findAny().isEmpty();
         return required ? "required" : "";
-    }
-
-    /** Returns the component's {@code @param} text as Markdown, or an empty string. */
-    private static String description(Declaration owner, VariableTree component) {
-        Matcher param = Pattern.compile("(?s)@param " + component.getName() + "\\s+(.+?)(?=\\n\\s*@|\\z)")
-                .matcher(owner.source().javadoc(owner.type()));
-        if (!param.find()) {
-            return "";
-        }
-        String text = param.group(1).strip().replaceAll("\\s+", " ").replaceAll("\\{@(?:code|link) (.+?)}", "`$1`");
-        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     /** Returns the arguments of the matching annotations, with a unit suffix for those of a duration. */

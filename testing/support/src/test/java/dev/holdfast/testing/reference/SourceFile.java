@@ -1,21 +1,26 @@
 package dev.holdfast.testing.reference;
 
 import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreeScanner;
-import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -26,46 +31,93 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed production source file. Nothing is compiled, so this module needs no dependency on the others.
+ * A parsed source file. Nothing is compiled, so this module needs no dependency on the others.
  *
  * @param module the module's directory, relative to the repository root
  */
-record SourceFile(String module, Path path, CompilationUnitTree unit, Trees trees) {
+record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees trees) {
 
-    static final Path ROOT = Path.of("..", "..");
+    static final Path ROOT = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+            .filter(directory -> Files.exists(directory.resolve("mvnw")))
+            .findFirst()
+            .orElseThrow();
 
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Set<String> NOT_SHIPPED = Set.of("testing", "benchmarks", "quickstart-launcher");
 
     /** Returns the directories of the modules that make up the services. */
     static List<String> modules() throws IOException {
-        return MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")))
-                .results()
-                .map(match -> match.group(1))
+        return allModules()
                 .filter(module ->
                         !NOT_SHIPPED.contains(Path.of(module).getName(0).toString()))
                 .toList();
     }
 
+    private static Stream<String> allModules() throws IOException {
+        return MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")))
+                .results()
+                .map(match -> match.group(1));
+    }
+
+    /** Parses the production code of the services. */
     static List<SourceFile> parseAll() throws IOException {
+        Map<Path, String> modules = new LinkedHashMap<>();
+        for (String module : modules()) {
+            try (Stream<Path> paths = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+                paths.filter(path -> path.toString().endsWith(".java"))
+                        .sorted()
+                        .forEach(path -> modules.put(path, module));
+            }
+        }
+        return parse(modules);
+    }
+
+    /** Parses the files that declare these types. */
+    static List<SourceFile> parse(Collection<Class<?>> types) throws IOException {
+        List<String> candidates = allModules().toList();
+        Map<Path, String> modules = new LinkedHashMap<>();
+        for (Class<?> type : types) {
+            String name = type.getNestHost().getName().replace('.', '/') + ".java";
+            Map.Entry<Path, String> file = candidates.stream()
+                    .flatMap(module -> Stream.of("src/main/java", "src/test/java")
+                            .map(sources -> Map.entry(ROOT.resolve(module, sources, name), module)))
+                    .filter(candidate -> Files.exists(candidate.getKey()))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("no module has the source of " + type));
+            modules.put(file.getKey(), file.getValue());
+        }
+        return parse(modules);
+    }
+
+    private static List<SourceFile> parse(Map<Path, String> modules) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         List<SourceFile> sources = new ArrayList<>();
-        for (String module : modules()) {
-            try (Stream<Path> paths = Files.walk(ROOT.resolve(module).resolve("src/main/java"));
-                    StandardJavaFileManager files =
-                            compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-                List<Path> java = paths.filter(path -> path.toString().endsWith(".java"))
-                        .sorted()
-                        .toList();
-                JavacTask task = (JavacTask) compiler.getTask(
-                        null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(java));
-                for (CompilationUnitTree unit : task.parse()) {
-                    sources.add(new SourceFile(
-                            module, Path.of(unit.getSourceFile().getName()), unit, Trees.instance(task)));
-                }
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null,
+                    files,
+                    null,
+                    List.of("-proc:none"),
+                    null,
+                    files.getJavaFileObjectsFromPaths(modules.keySet()));
+            for (CompilationUnitTree unit : task.parse()) {
+                Path path = Path.of(unit.getSourceFile().getName());
+                sources.add(
+                        new SourceFile(Objects.requireNonNull(modules.get(path)), path, unit, DocTrees.instance(task)));
             }
         }
         return sources;
+    }
+
+    /** Returns the name that {@link Class#getCanonicalName} gives a top-level or member type of this file. */
+    String canonicalName(ClassTree type) {
+        StringBuilder name = new StringBuilder();
+        for (Tree enclosing : TreePath.getPath(unit, type)) {
+            if (enclosing instanceof ClassTree outer) {
+                name.insert(0, "." + outer.getSimpleName());
+            }
+        }
+        return unit.getPackageName() + name.toString();
     }
 
     /** Returns all nodes of a type, with each node before its children. */

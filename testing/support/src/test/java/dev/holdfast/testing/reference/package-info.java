@@ -1,4 +1,4 @@
-/** Generates the configuration and metrics references from the sources of all modules. */
+/** Generates reference documentation from the sources of all modules. */
 @NullMarked
 package dev.holdfast.testing.reference;
 

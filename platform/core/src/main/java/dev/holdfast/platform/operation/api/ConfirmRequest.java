@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * Confirms a manual restart or an approval step.
  *
- * @param node the restarted node. Required if several nodes are waiting, and always recommended, so that a repeated
- *     request cannot confirm the next node.
- * @param step the ID of the waiting step; an alternative to {@code node}
+ * @param node node that was restarted. Required if several are waiting; recommended so that a retry cannot confirm the
+ *     next node.
+ * @param step ID of the waiting step, such as an approval of a DR plan. An alternative to {@code node}.
  */
 public record ConfirmRequest(Optional<NodeId> node, Optional<@Size(min = 1, max = 200) String> step) {
 

@@ -20,9 +20,22 @@ import java.util.function.Function;
 /**
  * The API representation of an operation.
  *
- * @param subject the kind and name of the resource that it acts on, such as {@code cluster/shop}
- * @param progressPercent the percentage of completed steps
- * @param cancellable whether a cancellation request would currently be accepted
+ * @param id operation ID
+ * @param type operation type, such as {@code DRAIN}, {@code MAINTENANCE}, {@code ENABLE}, {@code ROLLING_RESTART},
+ *     {@code BACKUP} or {@code RESTORE}
+ * @param subject kind and name of the resource that it acts on, such as {@code cluster/shop} or {@code dr-plan/lose-eu}
+ * @param cluster cluster ID. Absent if the operation does not act on a cluster.
+ * @param node target node. Absent for an operation on a cluster.
+ * @param state current state. {@code WAITING_FOR_OPERATOR} requires a confirmation.
+ * @param progressPercent percentage of steps completed
+ * @param cancellable whether the operation can be canceled now
+ * @param parameters options with which the operation was started
+ * @param steps steps in execution order
+ * @param startedBy user or service that started it
+ * @param startedAt start time
+ * @param endedAt end time. Absent until it has ended.
+ * @param outcome human-readable result
+ * @param version revision of the last change to this resource
  */
 public record OperationView(
         OperationId id,
@@ -41,7 +54,18 @@ public record OperationView(
         Optional<String> outcome,
         Revision version) {
 
-    /** One step of an operation. */
+    /**
+     * One step of an operation.
+     *
+     * @param id step ID, unique within the operation
+     * @param kind action, such as {@code drain}
+     * @param node target node, if any
+     * @param state current state of the step
+     * @param awaitingApproval whether the step waits for a confirmation
+     * @param startedAt start time. Absent until the step starts.
+     * @param endedAt end time. Absent until it has ended.
+     * @param detail human-readable progress
+     */
     public record Step(
             String id,
             String kind,
