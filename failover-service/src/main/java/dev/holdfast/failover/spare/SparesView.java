@@ -5,6 +5,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.PendingSpareWork;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,12 +32,30 @@ public record SparesView(
         int serving,
         int shortfall,
         List<ClusterSpares.Activation> active,
-        List<PendingSpareWork.Takeover> activating,
+        List<ActivationProgress> activating,
         List<NodeId> rejoining,
         List<NodeId> ready,
         Optional<ClusterPrimary.Pause> paused,
         Optional<ClusterPrimary.Pause> globalPause,
         List<String> next) {
+
+    /**
+     * A spare that webhooks are activating.
+     *
+     * @param spare the spare
+     * @param replacedNode the node that it replaces; absent if it replaces no specific node
+     * @param cause why the activation was started
+     * @param step the webhook call in progress
+     * @param since when the step started
+     * @param blocked why the step has exceeded its timeout; otherwise absent
+     */
+    public record ActivationProgress(
+            NodeId spare,
+            Optional<NodeId> replacedNode,
+            String cause,
+            PendingSpareWork.Step step,
+            Instant since,
+            Optional<String> blocked) {}
 
     static SparesView of(SpareSnapshot snapshot, Optional<ClusterPrimary.Pause> globalPause) {
         ClusterSpares stored = snapshot.stored();
@@ -49,7 +68,15 @@ public record SparesView(
                         .count(),
                 stored.shortfall(),
                 stored.active(),
-                stored.pendingWork().takeovers(),
+                stored.pendingWork().takeovers().stream()
+                        .map(each -> new ActivationProgress(
+                                each.spare(),
+                                each.replacedNode(),
+                                each.cause(),
+                                each.step(),
+                                each.since(),
+                                each.blocked()))
+                        .toList(),
                 stored.pendingWork().rejoining().stream()
                         .map(PendingSpareWork.Rejoin::node)
                         .toList(),

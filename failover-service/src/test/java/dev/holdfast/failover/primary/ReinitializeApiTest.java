@@ -40,9 +40,7 @@ class ReinitializeApiTest extends FailoverApiTestBase {
                         .header("If-Match", etag))
                 .andExpect(status().isAccepted())
                 .andExpect(header().string("Location", path("/primary")))
-                .andExpect(jsonPath("$.pendingReinit[0]").value(node("b").value()))
-                .andExpect(jsonPath("$.maintenanceTasks.clones." + node("b") + ".by")
-                        .value("a-operate"));
+                .andExpect(jsonPath("$.pendingReinit[0]").value(node("b").value()));
         postAs("operate", reinitializePath("b"), "{}")
                 .andExpect(status().isConflict())
                 .andExpect(jsonPath("$.rejection").value("OPERATION_IN_PROGRESS"));

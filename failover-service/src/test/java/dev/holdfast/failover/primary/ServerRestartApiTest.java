@@ -89,7 +89,7 @@ class ServerRestartApiTest extends FailoverApiTestBase {
         assertThat(isRestarted("a")).isTrue();
         assertThat(CLUSTERS.epoch(db)).isEqualTo(1);
         mvc.perform(withScope("read", get(path("/primary"))))
-                .andExpect(jsonPath("$.maintenanceTasks.restarts." + node("a") + ".state")
+                .andExpect(jsonPath("$.restarts[?(@.node == '%s')].state", node("a"))
                         .value("DONE"));
     }
 

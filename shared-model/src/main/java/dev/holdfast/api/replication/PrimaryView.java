@@ -1,5 +1,6 @@
 package dev.holdfast.api.replication;
 
+import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -8,7 +9,6 @@ import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -19,6 +19,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,7 +41,7 @@ import java.util.Set;
  * @param activeFailover failover or switchover in progress, if any
  * @param blocked reason that failover is blocked, if it is
  * @param pendingReinit nodes that must be reinitialized before they count as standbys
- * @param maintenanceTasks clones, restarts and parameter changes
+ * @param restarts latest requested restart of each node, sorted by node
  * @param paused pause of automatic failover for this cluster. Absent unless paused.
  * @param globalPause pause of automatic failover for all clusters. Absent unless paused.
  * @param scheduled scheduled switchover, if any
@@ -61,17 +62,60 @@ public record PrimaryView(
         Durability durability,
         List<String> durabilityRisks,
         Optional<Duration> lease,
-        List<PendingDataLossCheck> pendingDataLossChecks,
-        Optional<ActiveFailover> activeFailover,
+        List<NodeId> pendingDataLossChecks,
+        Optional<FailoverProgress> activeFailover,
         Optional<Rejection> blocked,
         Set<NodeId> pendingReinit,
-        MaintenanceTasks maintenanceTasks,
+        List<RestartProgress> restarts,
         Optional<ClusterPrimary.Pause> paused,
         Optional<ClusterPrimary.Pause> globalPause,
         Optional<ScheduledSwitchover> scheduled,
-        List<HookRun> hooks,
+        List<PendingHook> hooks,
         List<String> warnings,
         Revision version) {
+
+    /**
+     * A failover or switchover in progress.
+     *
+     * @param kind how it was started
+     * @param formerPrimary the primary when it started
+     * @param startedAt when it started
+     * @param cause why it was started
+     * @param target the candidate that the operator requested, if any
+     * @param allowDataLoss the operator's reason for accepting possible data loss, if any
+     */
+    public record FailoverProgress(
+            ActiveFailover.Kind kind,
+            NodeId formerPrimary,
+            Instant startedAt,
+            String cause,
+            Optional<NodeId> target,
+            Optional<String> allowDataLoss) {}
+
+    /**
+     * A requested restart of a PostgreSQL server.
+     *
+     * @param node the node of the server
+     * @param by who requested it
+     * @param state its progress
+     * @param detail why it was aborted; otherwise empty
+     */
+    public record RestartProgress(NodeId node, String by, MaintenanceTasks.Restart.State state, String detail) {
+
+        static RestartProgress of(NodeId node, MaintenanceTasks.Restart restart) {
+            return new RestartProgress(node, restart.by(), restart.state(), restart.detail());
+        }
+    }
+
+    /**
+     * A hook that is due, or that has rejected a switchover.
+     *
+     * @param failover the ID of the failover
+     * @param hook the name of the hook
+     * @param when whether it runs before or after the failover
+     * @param rejectionReason why it rejected the switchover; absent while it has not responded
+     */
+    public record PendingHook(String failover, String hook, FailoverHook.When when, Optional<String> rejectionReason) {}
 
     public PrimaryView {
         warnings = List.copyOf(warnings);
@@ -98,15 +142,29 @@ public record PrimaryView(
                 state.reliesOnLease() ? Durability.ASYNC : Durability.QUORUM,
                 record.drift().durabilityRisks(),
                 state.lease().map(PrimaryState.Lease::maxDuration),
-                record.possibleDataLosses(),
-                record.activeFailover(),
+                record.possibleDataLosses().stream()
+                        .map(PendingDataLossCheck::formerPrimary)
+                        .toList(),
+                record.activeFailover()
+                        .map(failover -> new FailoverProgress(
+                                failover.kind(),
+                                failover.formerPrimary(),
+                                failover.startedAt(),
+                                failover.cause(),
+                                failover.target(),
+                                failover.allowDataLoss())),
                 record.blocked(),
                 record.pendingReinit(),
-                record.maintenanceTasks(),
+                record.maintenanceTasks().restarts().entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey())
+                        .map(restart -> RestartProgress.of(restart.getKey(), restart.getValue()))
+                        .toList(),
                 stored.paused(),
                 globalPause.map(GlobalPause::pause),
                 stored.scheduled(),
-                stored.hooks().runs(),
+                stored.hooks().runs().stream()
+                        .map(run -> new PendingHook(run.failover(), run.hook(), run.when(), run.rejectionReason()))
+                        .toList(),
                 warnings,
                 version(globalPause, stored));
     }

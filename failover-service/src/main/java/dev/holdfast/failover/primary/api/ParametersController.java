@@ -57,7 +57,8 @@ class ParametersController {
                 declared,
                 snapshot.primary()
                         .map(ClusterPrimary::record)
-                        .flatMap(record -> record.maintenanceTasks().rollout()),
+                        .flatMap(record -> record.maintenanceTasks().rollout())
+                        .map(rollout -> new ParametersView.ParameterRollout(rollout.stage(), rollout.detail())),
                 snapshot.nodes().stream()
                         .map(Node::id)
                         .sorted()

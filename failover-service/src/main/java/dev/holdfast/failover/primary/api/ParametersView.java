@@ -19,8 +19,16 @@ import java.util.Optional;
 public record ParametersView(
         ClusterId cluster,
         Map<String, String> declared,
-        Optional<MaintenanceTasks.Rollout> rollout,
+        Optional<ParameterRollout> rollout,
         List<NodeParameterStatus> nodes) {
+
+    /**
+     * The rollout of the declared parameters to the servers.
+     *
+     * @param stage its progress
+     * @param detail why it was stopped; otherwise empty
+     */
+    public record ParameterRollout(MaintenanceTasks.Rollout.Stage stage, String detail) {}
 
     /**
      * The parameter status of one server.

@@ -41,7 +41,7 @@ class ReinitializeController {
     @PostMapping("/reinitialize")
     @Operation(operationId = "reinitializeStandby", summary = "Reinitialize a standby", description = """
             Replaces its data with a clone of the primary and retains the old data temporarily. Follow progress in \
-            `maintenanceTasks.clones` of the primary state.""")
+            `pendingReinit` of the primary state.""")
     @ApiResponse(
             responseCode = "202",
             description = "Accepted; poll the URL in Location for progress",
