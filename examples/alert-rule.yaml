@@ -1,5 +1,6 @@
-# Tunes a built-in alert rule. A manifest with only `kind` and `id` restores the rule's defaults.
+# Tunes a built-in alert rule. `spec: {}` restores the rule's defaults.
 kind: AlertRule
 id: REPLICATION_LAG
-threshold: 268435456 # 256 MiB
-pendingPeriod: 5m
+spec:
+  threshold: 268435456 # 256 MiB
+  pendingPeriod: 5m

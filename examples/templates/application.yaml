@@ -2,21 +2,24 @@
 # agent, and then start a deployment. See docs/guides/deployments.md.
 kind: Host
 id: host-1
-region: local
-zone: a
-agent: "127.0.1.4:15401"
-capacity: 10
+spec:
+  region: local
+  zone: a
+  agent: "127.0.1.4:15401"
+  capacity: 10
 ---
 kind: Cluster
 id: shop
-routes:
-  - host: shop.example.com
-check:
-  path: /health
+spec:
+  routes:
+    - host: shop.example.com
+  check:
+    path: /health
 ---
 kind: Application
 id: shop
-regions:
-  local: {nodes: 2}
-rollout:
-  strategy: {type: CANARY}
+spec:
+  regions:
+    local: {nodes: 2}
+  rollout:
+    strategy: {type: CANARY}

@@ -104,8 +104,10 @@ class DisplayTest {
 
     @Test
     void getReadsAllPagesInEachFormat() {
-        cli.on("GET /regions?limit=1000", "{'items': [{'id': 'eu', 'zones': ['a', 'b'], 'nodes': 12}], 'next': 'e u'}")
-                .on("GET /regions?limit=1000&after=e%20u", "{'items': [{'id': 'us', 'displayName': 'USA'}]}");
+        cli.on(
+                        "GET /regions?limit=1000",
+                        "{'items': [{'id': 'eu', 'spec': {'zones': ['a', 'b']}, 'status': {'nodes': 12}}], 'next': 'e u'}")
+                .on("GET /regions?limit=1000&after=e%20u", "{'items': [{'id': 'us', 'spec': {'displayName': 'USA'}}]}");
 
         assertThat(cli.run("get regions").out()).isEqualTo("""
                 ID   NAME   ZONES   NODES
@@ -116,7 +118,15 @@ class DisplayTest {
                         .at("/items/1/id")
                         .asString())
                 .isEqualTo("us");
-        assertThat(cli.run("get Region -o yaml").out()).startsWith("items:\n  - id: eu\n");
+        assertThat(cli.run("get Region -o yaml").out()).startsWith("items:\n  - kind: Region\n    id: eu\n");
+    }
+
+    @Test
+    void getShowsTheConditionOfAColumnByItsType() {
+        cli.on("GET /dr-plans/p", """
+                {'id': 'p', 'status': {'conditions': [{'type': 'OTHER', 'reason': 'X'}, {'type': 'READY', 'reason': 'AT_RISK'}]}}""");
+
+        assertThat(cli.run("get dr-plan p").out()).containsPattern("\np +AT_RISK ");
     }
 
     @Test
@@ -137,7 +147,6 @@ class DisplayTest {
                 "get regions --cluster db",
                 "get backups",
                 "get widgets",
-                "get failovers --export",
                 "get nodes --limit 0",
                 "delete failover x",
                 "delete alert-rule NODE_DOWN",
@@ -181,7 +190,7 @@ class DisplayTest {
 
     @Test
     void describeShowsFailureDomainsAsTable() {
-        cli.on("GET /clusters/db", "{'id': 'db', 'declaration': {'postgresql': {}}}")
+        cli.on("GET /clusters/db", "{'id': 'db', 'spec': {'postgresql': {}}}")
                 .on(
                         "GET /clusters/db/readiness",
                         "{'failureDomains': [{'region': 'eu', 'nodes': ['a'], 'writes': 'BLOCKED'}]}")

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.TestRun.Result;
 import dev.holdfast.cli.exit.ExitCode;
+import dev.holdfast.cli.resource.ResourceKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -14,16 +16,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ManifestTest {
 
     @RegisterExtension
     final TestRun cli = new TestRun();
 
-    private static final String REGION = "{'id': 'eu', 'zones': ['a'], 'nodes': 3, 'version': 7}";
+    private static final String REGION = "{'id': 'eu', 'version': 7, 'spec': {'zones': ['a']}, 'status': {'nodes': 3}}";
 
     private static final String DATABASE = """
-            {'id': 'db', 'version': 7, 'nodes': [{'id': 'db-1'}, {'id': 'db-2'}], 'declaration': {
+            {'id': 'db', 'version': 7, 'status': {'nodes': [{'id': 'db-1'}, {'id': 'db-2'}]}, 'spec': {
               'routes': [{'host': 'a.example', 'pathPrefix': '/', 'filters': ['SetRequestHeader=Key, SECRET']},
                          {'host': 'b.example', 'pathPrefix': '/'}],
               'postgresql': {'listeners': {'readWrite': 5432}, 'backup': {'repository': {'directory': '/backups'}}},
@@ -32,13 +35,15 @@ class ManifestTest {
     @Test
     void appliesADirectoryInDependencyOrder(@TempDir Path directory) throws IOException {
         Files.writeString(
-                directory.resolve("a.yaml"), "kind: Cluster\nid: web\n---\nkind: Region\nid: eu\nzones: [a]\n---\n");
-        Files.writeString(directory.resolve("b.json"), "{\"kind\": \"Region\", \"id\": \"us\", \"zones\": [\"b\"]}");
+                directory.resolve("a.yaml"),
+                "kind: Cluster\nid: web\nspec: {}\n---\nkind: Region\nid: eu\nspec: {zones: [a]}\n---\n");
+        Files.writeString(
+                directory.resolve("b.json"), "{\"kind\": \"Region\", \"id\": \"us\", \"spec\": {\"zones\": [\"b\"]}}");
         Files.writeString(directory.resolve("README.md"), "Not a manifest");
         cli.on("GET /regions/eu", REGION)
                 .on("PUT /regions/eu", REGION.replace("3", "4"))
-                .on("GET /regions/us", "{'id': 'us', 'zones': ['a'], 'version': 1}")
-                .on("PUT /regions/us", "{'id': 'us', 'zones': ['b'], 'version': 9}")
+                .on("GET /regions/us", "{'id': 'us', 'spec': {'zones': ['a']}, 'version': 1}")
+                .on("PUT /regions/us", "{'id': 'us', 'spec': {'zones': ['b']}, 'version': 9}")
                 .on("PUT /clusters/web", 201, "{'id': 'web', 'version': 10}");
 
         Result result = cli.run("apply -f " + directory).assertExit(ExitCode.OK);
@@ -50,7 +55,7 @@ class ManifestTest {
 
     @Test
     void stopsAtTheFirstRejectedManifest() {
-        cli.input = "kind: Region\nid: eu\n---\nkind: Cluster\nid: web\n";
+        cli.input = "kind: Region\nid: eu\nspec: {}\n---\nkind: Cluster\nid: web\nspec: {}\n";
         cli.on("PUT /regions/eu", 422, "{'title': 'Invalid'}");
 
         assertThat(cli.run("apply -f -").assertExit(ExitCode.REJECTED).err())
@@ -60,7 +65,7 @@ class ManifestTest {
 
     @Test
     void explainsThatADryRunLacksEarlierResources() {
-        cli.input = "kind: Region\nid: eu\n---\nkind: Cluster\nid: web\n";
+        cli.input = "kind: Region\nid: eu\nspec: {}\n---\nkind: Cluster\nid: web\nspec: {}\n";
         cli.on("PUT /regions/eu?dryRun=true", 201, REGION)
                 .on("PUT /clusters/web?dryRun=true", 422, "{'title': 'No eu'}");
 
@@ -72,16 +77,20 @@ class ManifestTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kind: Failover;id: x                   | stdin:4: `kind` must be one of Region, Host
-            - a list                               | stdin:4: `kind` must be one of
-            kind: Region                           | stdin:4: `id` is required
-            kind: Region;id: eu                    | region/eu is declared twice, in stdin:1 and stdin:4
-            kind: Region;id: us;id: ap             | stdin:6: Duplicate
-            kind: Region;id: &name us;zones: *name | stdin:6: YAML aliases are not supported
-            kind: Region;authorization: SECRET: x  | stdin:5: mapping values are not allowed here
+            kind: Failover;id: x                   | stdin:5: `kind` must be one of Region, Host
+            - a list                               | stdin:5: `kind` must be one of
+            kind: Region                           | stdin:5: `id` is required
+            kind: Region;id: eu;spec: {}           | region/eu is declared twice, in stdin:1 and stdin:5
+            kind: Region;id: us;zones: [a]         | stdin:5: unknown field `zones`; settings belong in `spec`
+            kind: Region;id: us                    | stdin:5: `spec` must be an object
+            kind: Region;id: us;spec: {};version: x | stdin:5: `version` must be the number
+            items: [{kind: Region}]                | stdin:5 items[0]: `id` is required
+            kind: Region;id: us;id: ap             | stdin:7: Duplicate
+            kind: Region;id: &name us;zones: *name | stdin:7: YAML aliases are not supported
+            kind: Region;authorization: SECRET: x  | stdin:6: mapping values are not allowed here
             """)
     void sendsNothingIfAnyManifestIsMalformed(String lines, String message) {
-        cli.input = "kind: Region\nid: eu\n---\n" + lines.replace(';', '\n');
+        cli.input = "kind: Region\nid: eu\nspec: {}\n---\n" + lines.replace(';', '\n');
 
         assertThat(cli.run("apply -f -").assertExit(ExitCode.USAGE).err())
                 .contains(message)
@@ -91,7 +100,7 @@ class ManifestTest {
 
     @Test
     void preservesTheSpellingOfScalars() {
-        cli.input = "kind: Region\nid: eu\nlabels: {version: 1.10, mode: 0770, state: ON, count: 3}";
+        cli.input = "kind: Region\nid: eu\nspec: {labels: {version: 1.10, mode: 0770, state: ON, count: 3}}";
 
         cli.on("PUT /regions/eu", REGION).run("apply -f -").assertExit(ExitCode.OK);
 
@@ -100,7 +109,7 @@ class ManifestTest {
     }
 
     @Test
-    void exportedManifestAppliesTheSameValues() {
+    void printedResourceAppliesTheSameValues() {
         String labels = Stream.of(
                         "1e3",
                         "0770",
@@ -127,27 +136,91 @@ class ManifestTest {
                         "%a")
                 .map(value -> "'k" + value.hashCode() + "':'" + value + "'")
                 .collect(Collectors.joining(",", "{", "}"));
-        String region = "{'id': 'eu', 'labels': " + labels + ", 'nodes': 3, 'version': 7}";
+        String region = "{'id': 'eu', 'spec': {'labels': " + labels + "}, 'version': 7}";
         cli.on("GET /regions/eu", region).on("PUT /regions/eu", region);
 
-        cli.input = cli.run("get region eu --export").assertExit(ExitCode.OK).out();
+        cli.input = cli.run("get region eu -o yaml").assertExit(ExitCode.OK).out();
         cli.run("apply -f -").assertExit(ExitCode.OK);
 
         assertThat(cli.requests.getLast().body()).isEqualTo("{'labels':" + labels + "}");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"REGION", "HOST", "CLUSTER", "NODE", "APPLICATION", "SAFETY_RULE", "DR_PLAN", "ALERT_RULE"})
+    void applySendsTheSpecAndVersionThatGetPrints(ResourceKind kind) {
+        String resource = "{'id': 'x', 'version': 7, 'spec': {'secret': '***'}, 'status': {'conditions': []}}";
+        cli.on("GET /" + kind.plural() + "?limit=1000", "{'items': [" + resource + "]}")
+                .on("GET /" + kind.plural() + "/x", resource)
+                .on("PUT /" + kind.plural() + "/x", resource);
+
+        for (String arguments : List.of(" -o yaml", " -o json", " x -o yaml", " x -o json")) {
+            cli.input = cli.run("get " + kind.plural() + arguments)
+                    .assertExit(ExitCode.OK)
+                    .out();
+
+            assertThat(cli.run("apply -f -").assertExit(ExitCode.OK).out())
+                    .isEqualTo(kind.singular() + "/x unchanged\n");
+            assertThat(cli.requests.getLast().body()).isEqualTo("{'secret':'***'}");
+            assertThat(cli.requests.getLast().ifMatch()).isEqualTo("\"7\"");
+        }
+    }
+
+    @Test
+    void acceptsAnEmptyListButNotAnEmptyFile() {
+        cli.run("apply -f -").assertExit(ExitCode.USAGE);
+        cli.input = cli.on("GET /hosts?limit=1000", "{'items': []}")
+                .run("get hosts -o yaml")
+                .out();
+        cli.run("apply -f -").assertExit(ExitCode.OK);
+    }
+
+    @Test
+    void acceptsTheStatusOfALargeCluster() {
+        cli.input = "kind: Region\nid: eu\nspec: {}\nstatus:\n" + ("  - " + "x".repeat(100) + "\n").repeat(40_000);
+
+        cli.on("PUT /regions/eu", REGION).run("apply -f -").assertExit(ExitCode.OK);
+    }
+
+    @Test
+    void staleManifestDoesNotOverwriteALaterChange() {
+        cli.input = "kind: Region\nid: eu\nversion: 6\nspec: {zones: [b]}";
+        cli.on("GET /regions/eu", REGION)
+                .on("PUT /regions/eu?dryRun=true", "{'id': 'eu', 'version': 8, 'spec': {'zones': ['b']}}");
+
+        assertThat(cli.run("apply -f -").assertExit(ExitCode.REJECTED).err())
+                .contains("since version 6", "now at version 7", "remove `version`");
+        assertThat(cli.run("diff -f -").assertExit(ExitCode.DIFFERENT).err()).contains("since version 6");
+        assertThat(cli.targets()).doesNotContain("PUT /regions/eu");
+    }
+
+    @Test
+    void staleManifestIsAcceptedIfItChangesNothing() {
+        cli.input = "kind: Region\nid: eu\nversion: 6\nspec: {zones: [a]}";
+        cli.on("GET /regions/eu", REGION).on("PUT /regions/eu?dryRun=true", REGION);
+
+        assertThat(cli.run("apply -f -").assertExit(ExitCode.OK).out()).isEqualTo("region/eu unchanged\n");
+    }
+
+    @Test
+    void versionDoesNotPreventCreation() {
+        cli.input = "kind: Region\nid: eu\nversion: 6\nspec: {zones: [a]}";
+
+        cli.on("PUT /regions/eu", 201, REGION).run("apply -f -").assertExit(ExitCode.OK);
+
+        assertThat(cli.requests.getLast().ifMatch()).isNull();
+    }
+
     @Test
     void diffComparesTheLiveDeclarationWithADryRun() {
-        cli.input = "kind: Region\nid: eu\nzones: [a, b]";
+        cli.input = "kind: Region\nid: eu\nspec: {zones: [a, b]}";
         cli.on("GET /regions/eu", REGION)
-                .on("PUT /regions/eu?dryRun=true", "{'id': 'eu', 'zones': ['a', 'b'], 'nodes': 3, 'version': 8}")
+                .on("PUT /regions/eu?dryRun=true", "{'id': 'eu', 'spec': {'zones': ['a', 'b']}, 'version': 8}")
                 .on("PUT /regions/eu?dryRun=true", REGION);
 
         assertThat(cli.run("diff -f -").assertExit(ExitCode.DIFFERENT).out()).isEqualTo("""
                 --- live/region/eu
                 +++ applied/region/eu
-                @@ -2,3 +2,4 @@
-                 id: eu
+                @@ -1,2 +1,3 @@
                  zones:
                    - a
                 +  - b
@@ -157,8 +230,8 @@ class ManifestTest {
 
     @Test
     void diffReportsAChangedSecretWithoutShowingIt() {
-        cli.input = "kind: Cluster\nid: web\nrestart: {authorization: SECRET}";
-        String cluster = "{'id': 'web', 'declaration': {'restart': {'authorization': '***'}}, 'version': 7}";
+        cli.input = "kind: Cluster\nid: web\nspec: {restart: {authorization: SECRET}}";
+        String cluster = "{'id': 'web', 'spec': {'restart': {'authorization': '***'}}, 'version': 7}";
         cli.on("GET /clusters/web", cluster)
                 .on("PUT /clusters/web?force=true&reason=preview&confirm=web&dryRun=true", cluster.replace('7', '8'));
 
@@ -169,9 +242,9 @@ class ManifestTest {
 
     @Test
     void applyNamesWhatItRemoves() {
-        cli.input = "kind: Cluster\nid: db";
+        cli.input = "kind: Cluster\nid: db\nspec: {}";
         cli.on("GET /clusters/db", DATABASE).on("PUT /clusters/db?dryRun=true", """
-                {'id': 'db', 'version': 8, 'declaration': {
+                {'id': 'db', 'version': 8, 'spec': {
                   'routes': [{'host': 'a.example', 'pathPrefix': '/', 'filters': []}],
                   'postgresql': {'listeners': {}},
                   'nodes': [{'id': 'db-1', 'labels': {}}]}}""");
@@ -190,7 +263,8 @@ class ManifestTest {
 
     @Test
     void applyConfirmsOnlyTheNamedResources() {
-        cli.input = "kind: Region\nid: db\n---\nkind: Cluster\nid: db\n---\nkind: Cluster\nid: web";
+        cli.input =
+                "kind: Region\nid: db\nspec: {}\n---\nkind: Cluster\nid: db\nspec: {}\n---\nkind: Cluster\nid: web\nspec: {}";
         cli.on("PUT /regions/db", REGION)
                 .on("PUT /clusters/db?force=true&reason=retired&confirm=db", DATABASE)
                 .on("PUT /clusters/web?force=true&reason=retired", DATABASE);

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The command reads responses as trees, so only this test notices when the API renames a field that a table shows. */
@@ -26,7 +25,11 @@ class ResourceKindTest {
     private static JsonNode property(JsonNode schema, String path) {
         JsonNode current = schema;
         for (String name : path.split("/", -1)) {
-            current = resolve(current.path("properties").path(name));
+            // In a list, the name selects an element.
+            current = resolve(
+                    current.has("items")
+                            ? current.path("items")
+                            : current.path("properties").path(name));
         }
         return current;
     }
@@ -72,17 +75,17 @@ class ResourceKindTest {
     }
 
     @Test
-    void exportedManifestsHaveOnlyFieldsThatTheApiAccepts() {
+    void declaredKindsReturnTheBodyOfPutAsTheirSpec() {
         assertThat(ResourceKind.values())
-                .filteredOn(kind -> kind.type() == ResourceKind.Type.DECLARED
-                        && !itemSchema(kind).path("properties").has("declaration"))
+                .filteredOn(kind -> kind.type() == ResourceKind.Type.DECLARED)
                 .isNotEmpty()
                 .allSatisfy(kind -> {
-                    JsonNode request =
-                            bodySchema(operation("put", kind.plural() + "/{id}").path("requestBody"));
-                    ObjectNode manifest = kind.toManifest(itemSchema(kind).path("properties"));
-                    assertThat(manifest.remove(List.of("kind", "id")).propertyNames())
-                            .isSubsetOf(request.path("properties").propertyNames());
+                    JsonNode request = operation("put", kind.plural() + "/{id}").path("requestBody");
+                    assertThat(itemSchema(kind).path("properties").propertyNames())
+                            .containsExactlyInAnyOrder("id", "version", "spec", "status");
+                    assertThat(property(itemSchema(kind), "spec")).isEqualTo(bodySchema(request));
+                    assertThat(property(itemSchema(kind), "status/conditions/READY"))
+                            .isEqualTo(API.requiredAt("/components/schemas/Condition"));
                 });
     }
 }

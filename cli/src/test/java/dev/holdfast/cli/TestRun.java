@@ -45,7 +45,8 @@ final class TestRun implements AfterEachCallback {
             String target,
             String body,
             @Nullable String authorization,
-            @Nullable String idempotencyKey) {}
+            @Nullable String idempotencyKey,
+            @Nullable String ifMatch) {}
 
     record Result(int exitCode, String out, String err) {
 
@@ -131,7 +132,8 @@ final class TestRun implements AfterEachCallback {
                     target,
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).replace('"', '\''),
                     exchange.getRequestHeaders().getFirst("Authorization"),
-                    exchange.getRequestHeaders().getFirst("Idempotency-Key")));
+                    exchange.getRequestHeaders().getFirst("Idempotency-Key"),
+                    exchange.getRequestHeaders().getFirst("If-Match")));
             Deque<Response> queue = responses.getOrDefault(
                     target,
                     new ArrayDeque<>(List.of(new Response(404, "{\"title\": \"Not scripted: " + target + "\"}"))));

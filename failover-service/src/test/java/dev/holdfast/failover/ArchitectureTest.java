@@ -9,8 +9,15 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.holdfast.failover.primary.PrimaryJournal;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast", importOptions = ArchitectureRules.MainClasses.class)
@@ -121,6 +128,17 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.holdfast.failover.config..");
+
+    @ArchTest
+    static final ArchRule viewsExposeNoControllerState = ArchitectureRules.viewsDoNotExpose(
+            PrimaryRecord.class,
+            PrimaryState.class,
+            ActiveFailover.class,
+            MaintenanceTasks.class,
+            HookRuns.class,
+            HookRun.class,
+            PendingSpareWork.class,
+            Operation.class);
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles = ArchitectureRules.NO_PACKAGE_CYCLES;

@@ -16,7 +16,7 @@ const COLUMNS = {
 
 /** Lists the declared routes of a cluster. */
 export function routesCard(cluster) {
-  const body = loaded(query(`/clusters/${cluster}`, { intervalMs: INTERVAL_MS }), ({ declaration: { routes } }) =>
+  const body = loaded(query(`/clusters/${cluster}`, { intervalMs: INTERVAL_MS }), ({ spec: { routes } }) =>
     routes.length === 0
       ? empty("None. Gateways route no HTTP requests to this cluster.")
       : table("Routes", routes, COLUMNS, { key: (route) => routes.indexOf(route) }),

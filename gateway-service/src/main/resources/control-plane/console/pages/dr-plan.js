@@ -35,7 +35,7 @@ export function drPlanPage({ id, parameters }) {
     ${heading(`DR plan ${id}`, { state, actions: plan.data && actionButtons(drPlanActions(plan.data)) })}
     ${card(
       "Plan",
-      loaded(plan, ({ declaration }) => steps(declaration)),
+      loaded(plan, ({ spec }) => steps(spec)),
     )}
     ${card(
       "Readiness",

@@ -6,10 +6,10 @@ import { query } from "../queries.js";
 import { queryString } from "../router.js";
 
 const COLUMNS = {
-  Plan: (plan) => html`${link("dr-plans", plan.id)}${note(plan.declaration.description)}`,
-  Readiness: (plan) => stateBadge(plan.readiness ?? "NOT_ASSESSED"),
-  "Recovery time objective": (plan) => formatDuration(plan.declaration.objectives.rto),
-  "Recovery point objective": (plan) => formatDuration(plan.declaration.objectives.rpo),
+  Plan: (plan) => html`${link("dr-plans", plan.id)}${note(plan.spec.description)}`,
+  Readiness: (plan) => stateBadge(plan.status.conditions.find(({ type }) => type === "READY").reason),
+  "Recovery time objective": (plan) => formatDuration(plan.spec.objectives.rto),
+  "Recovery point objective": (plan) => formatDuration(plan.spec.objectives.rpo),
 };
 
 export function drPlansPage({ parameters }) {

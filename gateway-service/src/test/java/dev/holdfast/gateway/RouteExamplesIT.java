@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the manifests in {@code examples/routes} on a gateway that serves both HTTP and HTTPS. */
 class RouteExamplesIT {
@@ -150,9 +151,10 @@ class RouteExamplesIT {
     private void declare(String manifest) throws IOException {
         for (String document :
                 Files.readString(Path.of("../examples/routes", manifest)).split("\n---\n", -1)) {
-            ClusterDeclaration declared = HoldfastJson.yamlMapper()
-                    .readValue(document.replace("kind: Cluster", ""), ClusterDeclaration.class);
-            ClusterId id = declared.id().orElseThrow();
+            JsonNode parsed = HoldfastJson.yamlMapper().readTree(document);
+            ClusterDeclaration declared =
+                    HoldfastJson.yamlMapper().treeToValue(parsed.required("spec"), ClusterDeclaration.class);
+            ClusterId id = new ClusterId(parsed.required("id").asString());
             nodes.add(new TestNode(id.value()));
             gateway.declare(id, declared.toSettings(), List.of(nodes.getLast()));
         }

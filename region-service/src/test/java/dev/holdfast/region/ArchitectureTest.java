@@ -9,7 +9,18 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.platform.operation.CronSchedules;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.region", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -66,6 +77,20 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("region");
+
+    @ArchTest
+    static final ArchRule viewsExposeNoControllerState = ArchitectureRules.viewsDoNotExpose(
+            PrimaryRecord.class,
+            PrimaryState.class,
+            ActiveFailover.class,
+            MaintenanceTasks.class,
+            HookRuns.class,
+            HookRun.class,
+            Instance.class,
+            PodSet.class,
+            Rollout.class,
+            Deployment.class,
+            Evacuation.class);
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles = ArchitectureRules.NO_PACKAGE_CYCLES;

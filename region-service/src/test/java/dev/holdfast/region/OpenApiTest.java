@@ -44,10 +44,10 @@ class OpenApiTest extends ApiTest {
 
         JsonNode schemas = document.at("/components/schemas");
         assertThat(schemas.at("/Problem/properties").propertyNames()).contains("errors");
-        assertThat(schemas.at("/ClusterView/properties/primary/$ref").asString())
+        assertThat(schemas.at("/ClusterStatus/properties/primary/$ref").asString())
                 .isEqualTo("#/components/schemas/PrimaryView");
-        assertThat(schemas.at("/NodeView/properties").propertyNames()).contains("agent", "priority", "nofailover");
-        assertThat(schemas.at("/NodeView/properties/agent/type").asString()).isEqualTo("string");
+        assertThat(schemas.at("/NodeSpec/properties").propertyNames()).contains("agent", "priority", "nofailover");
+        assertThat(schemas.at("/NodeSpec/properties/agent/type").asString()).isEqualTo("string");
         assertThat(schemas.at("/ClusterDeclaration/properties").propertyNames()).contains("postgresql");
     }
 }

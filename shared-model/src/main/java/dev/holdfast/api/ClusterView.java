@@ -1,23 +1,14 @@
 package dev.holdfast.api;
 
-import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
-import java.util.List;
-import java.util.Optional;
 
 /**
- * The API representation of a cluster.
+ * A cluster and the state of its nodes and its primary.
  *
- * @param id cluster ID
- * @param declaration declaration, in the form that PUT accepts
- * @param nodes current state of each node
- * @param primary primary state. Absent unless the cluster has a primary.
- * @param version revision of the last change to this resource
+ * @param id the ID of the cluster
+ * @param version the revision of the last change, for use in {@code If-Match}
+ * @param spec the declaration, which {@code PUT} accepts unchanged; secrets are masked
+ * @param status the observed state
  */
-public record ClusterView(
-        ClusterId id,
-        ClusterDeclaration declaration,
-        List<NodeView> nodes,
-        Optional<PrimaryView> primary,
-        Revision version) {}
+public record ClusterView(ClusterId id, Revision version, ClusterDeclaration spec, ClusterStatus status) {}

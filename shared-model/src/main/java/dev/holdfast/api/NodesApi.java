@@ -1,10 +1,11 @@
 package dev.holdfast.api;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PutExchange;
 
@@ -12,8 +13,9 @@ import org.springframework.web.service.annotation.PutExchange;
 @HttpExchange("/api/v1/nodes")
 public interface NodesApi {
 
-    @GetExchange("/{id}")
-    NodeView node(@PathVariable NodeId id);
+    /** The part of the response that callers use. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record UpdatedNode(Revision version) {}
 
     /**
      * Sets the admin state. Setting the current state again succeeds and has no effect.
@@ -21,6 +23,6 @@ public interface NodesApi {
      * @param force allows taking the cluster's last serving node out of service
      */
     @PutExchange("/{id}/admin-state")
-    NodeView setAdminState(
+    UpdatedNode setAdminState(
             @PathVariable NodeId id, @RequestParam boolean force, @RequestBody AdminStateRequest request);
 }

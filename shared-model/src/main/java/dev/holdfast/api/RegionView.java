@@ -2,19 +2,13 @@ package dev.holdfast.api;
 
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.id.ZoneId;
-import java.util.List;
-import java.util.Map;
 
 /**
- * The API representation of a region.
+ * A region and the state of its nodes.
  *
- * @param id region ID
- * @param displayName human-readable name
- * @param zones failure domains within the region
- * @param labels free-form key-value labels
- * @param nodes number of nodes
- * @param version revision of the last change to this resource
+ * @param id the ID of the region
+ * @param version the revision of the last change, for use in {@code If-Match}
+ * @param spec the declaration, which {@code PUT} accepts unchanged
+ * @param status the observed state
  */
-public record RegionView(
-        RegionId id, String displayName, List<ZoneId> zones, Map<String, String> labels, int nodes, Revision version) {}
+public record RegionView(RegionId id, Revision version, RegionSpec spec, RegionStatus status) {}

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -171,15 +172,14 @@ final class Fleet implements AutoCloseable {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             JsonNode primary = api(Services.FAILOVER).get(path + "/primary").orElseGet(JSON::missingNode);
-            JsonNode nodes = api(Services.REGION).get(path).orElseThrow().path("nodes");
+            List<String> health = api(Services.REGION).get(path).orElseThrow().findValuesAsString("health");
             if (primary.path("phase").asString("").equals("STEADY")
                     && primary.path(build.name("guaranteed")).path("standbys").size() == ZONES.size() - 1
-                    && nodes.valueStream()
-                            .allMatch(node -> node.path("health").asString().equals("HEALTHY"))) {
+                    && Set.copyOf(health).equals(Set.of("HEALTHY"))) {
                 return;
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new TimeoutException(id(number) + " is not steady after " + TIMEOUT + ": " + primary + nodes);
+                throw new TimeoutException(id(number) + " is not steady after " + TIMEOUT + ": " + primary + health);
             }
             TimeUnit.MILLISECONDS.sleep(250);
         }

@@ -259,9 +259,10 @@ final class GatewayBenchmark extends Benchmark {
                 .until(() -> quickstart
                         .control()
                         .get("/api/v1/clusters/bench")
-                        .path("nodes")
+                        .requiredAt("/status/nodes")
                         .valueStream()
-                        .allMatch(node -> node.path("takesTraffic").asBoolean()));
+                        .allMatch(
+                                node -> node.requiredAt("/status/takesTraffic").asBoolean()));
     }
 
     private Measurement measure(LoadTarget target, int seconds) throws IOException, InterruptedException {

@@ -96,15 +96,16 @@ public final class ApiClient {
     }
 
     public JsonNode post(ApiPath path, JsonNode body, boolean dryRun) {
-        return write("POST", path, Optional.of(body), dryRun);
+        return write("POST", path, Optional.of(body), Optional.empty(), dryRun);
     }
 
-    public JsonNode put(ApiPath path, JsonNode body, boolean dryRun) {
-        return write("PUT", path, Optional.of(body), dryRun);
+    /** @param version the version that the resource must have; empty to replace any version */
+    public JsonNode put(ApiPath path, JsonNode body, Optional<Long> version, boolean dryRun) {
+        return write("PUT", path, Optional.of(body), version, dryRun);
     }
 
     public JsonNode delete(ApiPath path, boolean dryRun) {
-        return write("DELETE", path, Optional.empty(), dryRun);
+        return write("DELETE", path, Optional.empty(), Optional.empty(), dryRun);
     }
 
     /** Reads server-sent events until the server ends the stream or {@code consumer} returns false. */
@@ -120,12 +121,14 @@ public final class ApiClient {
         }
     }
 
-    private JsonNode write(String method, ApiPath path, Optional<JsonNode> body, boolean dryRun) {
+    private JsonNode write(
+            String method, ApiPath path, Optional<JsonNode> body, Optional<Long> version, boolean dryRun) {
         String unknownOutcome = dryRun ? "" : UNKNOWN_OUTCOME;
         try {
             HttpURLConnection connection = open(method, path.withFlag("dryRun", dryRun), JSON);
             // HttpURLConnection repeats a request, even a POST, if the connection closes before the response.
             connection.setRequestProperty("Idempotency-Key", newIdempotencyKey.get());
+            version.ifPresent(expected -> connection.setRequestProperty("If-Match", "\"" + expected + "\""));
             if (body.isPresent()) {
                 connection.setRequestProperty("Content-Type", JSON);
                 connection.setDoOutput(true);

@@ -1,5 +1,7 @@
 package dev.holdfast.cli.manifest;
 
+import dev.holdfast.cli.exit.CommandException;
+import dev.holdfast.cli.exit.ExitCode;
 import dev.holdfast.cli.output.OutputOptions;
 import dev.holdfast.cli.resource.Removals;
 import dev.holdfast.cli.session.DryRunOption;
@@ -59,9 +61,14 @@ public final class ApplyCommand implements Runnable {
                 manifests,
                 new Overrides(force, Optional.ofNullable(reason), confirmed::contains),
                 dryRun.isEnabled(),
-                change -> output.printNext(
-                        session.terminal(),
-                        change.after(),
-                        () -> Removals.report(dryRun.label(change.summary()), change.removals())));
+                change -> {
+                    change.conflict().ifPresent(conflict -> {
+                        throw new CommandException(ExitCode.REJECTED, conflict);
+                    });
+                    output.printNext(
+                            session.terminal(),
+                            change.manifest().kind().toDocument(change.after()),
+                            () -> Removals.report(dryRun.label(change.summary()), change.removals()));
+                });
     }
 }

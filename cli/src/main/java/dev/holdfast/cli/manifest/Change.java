@@ -6,9 +6,9 @@ import dev.holdfast.cli.api.ApiClient;
 import dev.holdfast.cli.api.ApiPath;
 import dev.holdfast.cli.exit.CommandException;
 import dev.holdfast.cli.exit.ExitCode;
+import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.output.Yaml;
 import dev.holdfast.cli.resource.Removals;
-import dev.holdfast.cli.resource.ResourceKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,6 +25,7 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
 
     /**
      * Sends manifests to the server in order, and passes each change to {@code consumer}. Stops at the first error.
+     * A manifest with a stale version is only previewed; see {@link #conflict}.
      *
      * @throws CommandException with the name of the manifest that failed
      */
@@ -34,9 +35,7 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
         for (Manifest manifest : manifests) {
             Change change;
             try {
-                ApiPath path = manifest.kind().path(manifest.id());
-                change = new Change(
-                        manifest, api.find(path), api.put(overrides.pathOf(manifest), manifest.declaration(), dryRun));
+                change = submit(api, manifest, overrides, dryRun);
             } catch (CommandException e) {
                 String note = previewedCreation && e.exitCode() != ExitCode.UNAVAILABLE
                         ? "\n  A dry run does not see the resources that earlier manifests would create."
@@ -49,10 +48,39 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
         }
     }
 
-    /** Compares versions, because the server masks secrets and so a new secret changes nothing else. */
+    private static Change submit(ApiClient api, Manifest manifest, Overrides overrides, boolean dryRun) {
+        Optional<JsonNode> before = api.find(manifest.kind().path(manifest.id()));
+        // If the resource does not exist, there is no later change to protect.
+        Optional<Long> expected = before.flatMap(_ -> manifest.version());
+        ApiPath target = overrides.pathOf(manifest);
+        JsonNode after = isStale(manifest, before)
+                ? api.put(target, manifest.spec(), Optional.empty(), true)
+                : api.put(target, manifest.spec(), expected, dryRun);
+        return new Change(manifest, before, after);
+    }
+
+    private static boolean isStale(Manifest manifest, Optional<JsonNode> live) {
+        return manifest.version().isPresent()
+                && live.isPresent()
+                && live.get().path("version").asLong() != manifest.version().get();
+    }
+
+    /** Returns why the manifest must not be applied: it would overwrite changes that were made after its version. */
+    Optional<String> conflict() {
+        return before.filter(_ -> isStale(manifest, before) && !isUnchanged())
+                .map(live -> ("%s (%s) has changed since version %d and is now at version %s. Get it again and repeat"
+                                + " your edit, or remove `version` to overwrite the change.")
+                        .formatted(
+                                manifest.name(),
+                                manifest.source(),
+                                manifest.version().orElseThrow(),
+                                Json.text(live, "version")));
+    }
+
+    /** Also compares versions, because the server masks secrets and so a new secret changes nothing else. */
     boolean isUnchanged() {
         return before.filter(resource -> resource.path("version").equals(after.path("version"))
-                        && lines(resource).equals(lines(after)))
+                        && resource.path("spec").equals(after.path("spec")))
                 .isPresent();
     }
 
@@ -61,18 +89,18 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
         return manifest.name() + (before.isEmpty() ? " created" : isUnchanged() ? " unchanged" : " configured");
     }
 
-    /** Returns a line for each part of the declaration that the manifest removes. */
+    /** Returns a line for each part of the spec that the manifest removes. */
     List<String> removals() {
-        ResourceKind kind = manifest.kind();
-        return before.map(live -> Removals.between(kind.toManifest(live), kind.toManifest(after)))
+
+        return before.map(live -> Removals.between(live.path("spec"), after.path("spec")))
                 .orElse(List.of());
     }
 
-    /** Returns a unified diff of the declarations. Requires that the resource has changed. */
+    /** Returns a unified diff of the specs. Requires that the resource has changed. */
     String diff() {
         String liveName = "live/" + manifest.name();
         String appliedName = "applied/" + manifest.name();
-        List<String> live = before.map(this::lines).orElse(List.of());
+        List<String> live = before.map(Change::lines).orElse(List.of());
         List<String> applied = lines(after);
         if (live.equals(applied)) {
             return "--- " + liveName + "\n+++ " + appliedName + "\nOnly hidden values, such as secrets, differ.";
@@ -83,7 +111,7 @@ record Change(Manifest manifest, Optional<JsonNode> before, JsonNode after) {
                         liveName, appliedName, live, DiffUtils.diff(live, applied), CONTEXT_LINES));
     }
 
-    private List<String> lines(JsonNode resource) {
-        return Yaml.write(manifest.kind().toManifest(resource)).lines().toList();
+    private static List<String> lines(JsonNode resource) {
+        return Yaml.write(resource.path("spec")).lines().toList();
     }
 }

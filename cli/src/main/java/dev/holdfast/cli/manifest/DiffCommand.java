@@ -27,6 +27,7 @@ public final class DiffCommand implements Callable<Integer> {
         Change.submit(session.api(), manifests, Overrides.PREVIEW, true, change -> {
             if (!change.isUnchanged()) {
                 session.terminal().print(change.diff());
+                change.conflict().ifPresent(conflict -> session.terminal().note("warning: " + conflict));
                 result = ExitCode.DIFFERENT;
             }
         });

@@ -36,10 +36,10 @@ final class ManifestOptions {
      * @throws CommandException if a file is unreadable or malformed, or a resource is declared twice
      */
     List<Manifest> read(InputStream standardInput) {
-        List<Manifest> manifests = new ArrayList<>();
+        List<List<Manifest>> documents = new ArrayList<>();
         for (Path path : paths) {
             try {
-                manifests.addAll(read(path, standardInput));
+                documents.addAll(read(path, standardInput));
             } catch (IOException e) {
                 throw new CommandException(
                         ExitCode.USAGE,
@@ -47,11 +47,14 @@ final class ManifestOptions {
                         e);
             }
         }
-        if (manifests.isEmpty()) {
+        if (documents.isEmpty()) {
             throw CommandException.usage("no manifests found in " + paths);
         }
+        List<Manifest> manifests = documents.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Manifest::kind))
+                .toList();
         rejectDuplicates(manifests);
-        manifests.sort(Comparator.comparing(Manifest::kind));
         return manifests;
     }
 
@@ -66,15 +69,15 @@ final class ManifestOptions {
         }
     }
 
-    private static List<Manifest> read(Path path, InputStream standardInput) throws IOException {
+    private static List<List<Manifest>> read(Path path, InputStream standardInput) throws IOException {
         if (path.toString().equals("-")) {
             return ManifestParser.parse("stdin", new String(standardInput.readAllBytes(), StandardCharsets.UTF_8));
         }
-        List<Manifest> manifests = new ArrayList<>();
+        List<List<Manifest>> documents = new ArrayList<>();
         for (Path file : Files.isDirectory(path) ? manifestFiles(path) : List.of(path)) {
-            manifests.addAll(ManifestParser.parse(file.toString(), Files.readString(file)));
+            documents.addAll(ManifestParser.parse(file.toString(), Files.readString(file)));
         }
-        return manifests;
+        return documents;
     }
 
     private static List<Path> manifestFiles(Path directory) throws IOException {

@@ -7,7 +7,9 @@ import dev.holdfast.cli.resource.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -15,14 +17,22 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
-/** Parses YAML and JSON manifests. The server validates everything except {@code kind} and {@code id}. */
+/** Parses YAML and JSON manifests. The server validates the spec. */
 final class ManifestParser {
 
+    private static final List<String> FIELDS = List.of("kind", "id", "version", "spec", "status");
+
+    /** The default limit of 3 million characters is less than the output of {@code get} for a large cluster. */
+    private static final LoadSettings UNLIMITED =
+            LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+
     /** A label such as {@code version: 1.10} must reach the server with all of its digits. */
-    private static final YAMLMapper YAML = YAMLMapper.builder()
+    private static final YAMLMapper YAML = YAMLMapper.builder(
+                    YAMLFactory.builder().loadSettings(UNLIMITED).build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
@@ -32,14 +42,14 @@ final class ManifestParser {
     private ManifestParser() {}
 
     /**
-     * Returns the manifests in a file, in which {@code ---} separates documents.
+     * Returns the manifests of each document in a file. A document is a manifest, or has a list of them in {@code items}.
      *
      * @throws CommandException if the file is malformed
      */
-    static List<Manifest> parse(String source, String text) {
+    static List<List<Manifest>> parse(String source, String text) {
         try (JsonParser parser = YAML.createParser(text)) {
             rejectAliases(source, text);
-            List<Manifest> manifests = new ArrayList<>();
+            List<List<Manifest>> documents = new ArrayList<>();
             while (parser.nextToken() != null) {
                 String location = source + ":" + parser.currentTokenLocation().getLineNr();
                 JsonNode document = YAML.readTree(parser);
@@ -47,10 +57,10 @@ final class ManifestParser {
                 boolean empty = document.isNull()
                         || (document.isString() && document.asString().isEmpty());
                 if (!empty) {
-                    manifests.add(toManifest(document, location));
+                    documents.add(toManifests(document, location));
                 }
             }
-            return manifests;
+            return documents;
         } catch (JacksonException e) {
             throw new CommandException(ExitCode.USAGE, source + describe(e), e);
         }
@@ -80,6 +90,16 @@ final class ManifestParser {
                 + error.getOriginalMessage();
     }
 
+    private static List<Manifest> toManifests(JsonNode document, String location) {
+        JsonNode items = document.path("items");
+        if (!items.isArray() || document.size() > 1) {
+            return List.of(toManifest(document, location));
+        }
+        return IntStream.range(0, items.size())
+                .mapToObj(index -> toManifest(items.get(index), location + " items[" + index + "]"))
+                .toList();
+    }
+
     private static Manifest toManifest(JsonNode document, String location) {
         String name = Json.text(document, "kind");
         ResourceKind kind = ResourceKind.find(name)
@@ -90,7 +110,19 @@ final class ManifestParser {
         if (id.isEmpty()) {
             throw CommandException.usage(location + ": `id` is required");
         }
-        return new Manifest(kind, id, document.asObject().remove(List.of("kind", "id")), location);
+        for (String field : document.propertyNames()) {
+            if (!FIELDS.contains(field)) {
+                throw CommandException.usage(location + ": unknown field `" + field + "`; settings belong in `spec`");
+            }
+        }
+        if (!document.path("spec").isObject()) {
+            throw CommandException.usage(location + ": `spec` must be an object; use `spec: {}` for the defaults");
+        }
+        JsonNode version = document.path("version");
+        if (!version.isMissingNode() && !version.canConvertToLong()) {
+            throw CommandException.usage(location + ": `version` must be the number that `get` printed, or absent");
+        }
+        return new Manifest(kind, id, version.asOptional().map(JsonNode::asLong), document.path("spec"), location);
     }
 
     private static String declaredKinds() {

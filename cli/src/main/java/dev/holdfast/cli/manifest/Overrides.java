@@ -21,7 +21,7 @@ record Overrides(boolean force, Optional<String> reason, Predicate<String> isCon
     ApiPath pathOf(Manifest manifest) {
         ApiPath path = manifest.kind().path(manifest.id());
         boolean isCluster = manifest.kind() == ResourceKind.CLUSTER;
-        if (isCluster && force) {
+        if (force && (isCluster || manifest.kind() == ResourceKind.NODE)) {
             path = path.with("force", true).with("reason", reason.orElse(null));
         }
         boolean takesConfirmation =

@@ -25,7 +25,7 @@ public final class Table {
         Table table = new Table(columns.stream().map(Column::header).toList());
         for (JsonNode item : items) {
             table.add(columns.stream()
-                    .map(column -> withoutFraction(Json.text(item, column.path())))
+                    .map(column -> withoutFraction(column.valueOf(item)))
                     .toList());
         }
         return table;

@@ -49,13 +49,13 @@ public final class DescribeCommand implements Runnable {
         ObjectNode resource = session.api().get(kind.path(id)).asObject();
         switch (kind) {
             case CLUSTER -> {
-                if (resource.at("/declaration/postgresql").isObject()) {
+                if (resource.at("/spec/postgresql").isObject()) {
                     add(resource, "failoverReadiness", () -> subresource("readiness"));
                 }
-                if (resource.at("/declaration/postgresql/backup").isObject()) {
+                if (resource.at("/spec/postgresql/backup").isObject()) {
                     add(resource, "backups", () -> subresource("backups"));
                 }
-                if (resource.at("/declaration/spares").isObject()) {
+                if (resource.at("/spec/spares").isObject()) {
                     add(resource, "spares", () -> subresource("spares"));
                 }
                 add(resource, "events", this::recentEvents);
@@ -95,13 +95,13 @@ public final class DescribeCommand implements Runnable {
         ObjectNode fields = resource.deepCopy().without("events");
         List<String> tables = new ArrayList<>();
         if (kind == ResourceKind.CLUSTER) {
-            fields.remove("nodes");
-            fields.withObjectProperty("declaration").remove(List.of("id", "nodes"));
+            fields.withObjectProperty("status").remove("nodes");
+            fields.withObjectProperty("spec").remove(List.of("id", "nodes"));
             fields.withObjectProperty("backups").remove(List.of("cluster", "backups"));
             if (fields.at("/backups/secondRepository") instanceof ObjectNode second) {
                 second.remove(List.of("backups", "problems"));
             }
-            addTable(tables, "nodes", ResourceKind.NODE.columns(), resource.path("nodes"));
+            addTable(tables, "nodes", ResourceKind.NODE.columns(), resource.at("/status/nodes"));
             fields.withObjectProperty("failoverReadiness").remove("failureDomains");
             addTable(
                     tables,

@@ -7,7 +7,6 @@ import dev.holdfast.cli.output.Column;
 import dev.holdfast.cli.output.Json;
 import dev.holdfast.cli.output.OutputOptions;
 import dev.holdfast.cli.output.Table;
-import dev.holdfast.cli.output.Yaml;
 import dev.holdfast.cli.session.Converters;
 import dev.holdfast.cli.session.Session;
 import java.util.List;
@@ -22,7 +21,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Lists resources, or shows one. */
-@Command(name = "get", description = "List resources, or show one.")
+@Command(
+        name = "get",
+        description = "List resources, or show one. `apply` accepts the JSON and YAML output of declared kinds.")
 public final class GetCommand implements Runnable {
 
     private static final int DEFAULT_HISTORY_LIMIT = 50;
@@ -65,9 +66,6 @@ public final class GetCommand implements Runnable {
             description = "List at most N. Default: " + DEFAULT_HISTORY_LIMIT + " for past work, otherwise all.")
     private @Nullable Integer limit;
 
-    @Option(names = "--export", description = "Print YAML manifests that `apply` accepts.")
-    private boolean export;
-
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -82,9 +80,6 @@ public final class GetCommand implements Runnable {
         requireSupported("cluster", cluster);
         requireSupported("region", region);
         requireSupported("state", state);
-        if (export && (kind.type() != ResourceKind.Type.DECLARED || !output.isTable())) {
-            throw CommandException.usage("--export requires a kind that has manifests, and excludes --output");
-        }
         if (id == null && cluster == null && (kind == ResourceKind.BACKUP || kind == ResourceKind.SNAPSHOT)) {
             throw CommandException.usage("--cluster is required for " + kind.plural());
         }
@@ -100,15 +95,11 @@ public final class GetCommand implements Runnable {
             return;
         }
         JsonNode resource = session.api().get(kind.path(id));
-        if (export) {
-            printManifests(List.of(resource));
-        } else {
-            // A single restore nests the operation, which is what the list of restores consists of.
-            JsonNode row = kind == ResourceKind.RESTORE ? resource.path("operation") : resource;
-            output.print(session.terminal(), resource, () -> table(List.of(row)));
-            if (output.isTable() && resource.hasNonNull("preview")) {
-                session.terminal().print("\nThe copy is served read-only at " + Json.text(resource, "preview/uri"));
-            }
+        // A single restore nests the operation, which is what the list of restores consists of.
+        JsonNode row = kind == ResourceKind.RESTORE ? resource.path("operation") : resource;
+        output.print(session.terminal(), kind.toDocument(resource), () -> table(List.of(row)));
+        if (output.isTable() && resource.hasNonNull("preview")) {
+            session.terminal().print("\nThe copy is served read-only at " + Json.text(resource, "preview/uri"));
         }
     }
 
@@ -187,20 +178,11 @@ public final class GetCommand implements Runnable {
     private void printList(List<JsonNode> items) {
         if (items.isEmpty() && output.isTable()) {
             session.terminal().note("No " + kind.plural() + " found.");
-        } else if (export) {
-            printManifests(items);
+
         } else {
             ObjectNode list = Json.object();
-            list.putArray("items").addAll(items);
+            list.putArray("items").addAll(items.stream().map(kind::toDocument).toList());
             output.print(session.terminal(), list, () -> table(items));
-        }
-    }
-
-    private void printManifests(List<JsonNode> resources) {
-        for (JsonNode resource : resources) {
-            if (!resource.path("builtIn").asBoolean(false)) {
-                session.terminal().printDocument("---\n" + Yaml.write(kind.toManifest(resource)));
-            }
         }
     }
 

@@ -16,12 +16,12 @@ public final class Removals {
 
     /** The parts of a resource that operators would miss. */
     private static final List<String> DELETED_PARTS = List.of(
-            "nodes",
-            "instances",
-            "declaration/routes",
-            "declaration/postgresql/listeners",
-            "declaration/postgresql/backup",
-            "declaration/publish");
+            "status/nodes",
+            "status/instances",
+            "spec/routes",
+            "spec/postgresql/listeners",
+            "spec/postgresql/backup",
+            "spec/publish");
 
     private Removals() {}
 
@@ -38,7 +38,11 @@ public final class Removals {
         for (String part : DELETED_PARTS) {
             JsonNode value = resource.at("/" + part);
             if (value.isContainer()) {
-                compare(part.replace("declaration/", "").replace('/', '.'), value, MissingNode.getInstance(), lines);
+                compare(
+                        part.substring(part.indexOf('/') + 1).replace('/', '.'),
+                        value,
+                        MissingNode.getInstance(),
+                        lines);
             }
         }
         return lines;

@@ -13,30 +13,39 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The kinds of resources that the command knows. Declared kinds are in dependency order. */
 public enum ResourceKind {
-    REGION("regions", Type.DECLARED, "", "id NAME=displayName zones nodes"),
-    HOST("hosts", Type.DECLARED, "", "id region zone agent instances capacity"),
+    REGION("regions", Type.DECLARED, "", "id NAME=spec/displayName spec/zones status/nodes"),
+    HOST("hosts", Type.DECLARED, "", "id spec/region spec/zone spec/agent status/instances spec/capacity"),
     CLUSTER(
             "clusters",
             Type.DECLARED,
             "",
-            "id declaration/redundancy primary/primary primary/phase primary/epoch primary/durability"),
+            "id spec/redundancy READY=status/conditions/READY/status status/primary/primary"
+                    + " status/primary/phase status/primary/epoch status/primary/durability"),
     NODE(
             "nodes",
-            Type.STATE,
+            Type.DECLARED,
             "cluster region",
-            "id cluster role health STATE=adminState TRAFFIC=takesTraffic region zone address"),
-    APPLICATION("applications", Type.DECLARED, "", "id deployment paused"),
-    SAFETY_RULE("safety-rules", Type.DECLARED, "", "id controls atLeast masterSwitch builtIn"),
+            "id spec/cluster status/role status/health STATE=status/adminState TRAFFIC=status/takesTraffic"
+                    + " spec/region spec/zone spec/address"),
+    APPLICATION(
+            "applications",
+            Type.DECLARED,
+            "",
+            "id READY=status/conditions/READY/status status/deployment status/paused"),
+    SAFETY_RULE("safety-rules", Type.DECLARED, "", "id spec/controls spec/atLeast spec/masterSwitch status/builtIn"),
     DR_PLAN(
             "dr-plans",
             Type.DECLARED,
             "",
-            "id readiness declaration/objectives/rto declaration/objectives/rpo declaration/description"),
-    ALERT_RULE("alert-rules", Type.DECLARED, "", "id enabled severity pendingPeriod threshold unit"),
+            "id READINESS=status/conditions/READY/reason spec/objectives/rto spec/objectives/rpo spec/description"),
+    ALERT_RULE(
+            "alert-rules",
+            Type.DECLARED,
+            "",
+            "id spec/enabled spec/severity spec/pendingPeriod spec/threshold status/unit"),
     ALERT(
             "alerts",
             Type.STATE,
@@ -72,7 +81,7 @@ public enum ResourceKind {
 
     /** How resources of a kind come to exist. */
     public enum Type {
-        /** Users declare them with manifests. Nodes are part of their cluster's manifest. */
+        /** Users declare them with manifests. They have a spec and a status. */
         DECLARED,
         /** They describe the present. */
         STATE,
@@ -135,7 +144,7 @@ public enum ResourceKind {
 
     /** Returns whether users can delete resources of this kind. Alert rules are built in. */
     public boolean isDeletable() {
-        return this == NODE || this == SILENCE || (type == Type.DECLARED && this != ALERT_RULE);
+        return this == SILENCE || (type == Type.DECLARED && this != ALERT_RULE);
     }
 
     /** Returns the query parameters by which the list can be filtered. */
@@ -163,24 +172,9 @@ public enum ResourceKind {
         return ApiPath.of(segments.toArray(String[]::new));
     }
 
-    /** Returns the manifest of a resource as the API returns it: its kind, its ID and the fields that users declare. */
-    public ObjectNode toManifest(JsonNode resource) {
-        ObjectNode manifest = Json.object().put("kind", manifestName()).put("id", Json.text(resource, "id"));
-        if (resource.path("declaration") instanceof ObjectNode declaration) {
-            return manifest.setAll(declaration);
-        }
-        return manifest.setAll(resource.asObject()).remove(statusFields());
-    }
-
-    /** Returns the fields that the server adds to the declaration, for kinds that do not nest the declaration. */
-    private List<String> statusFields() {
-        return switch (this) {
-            case REGION -> List.of("version", "nodes");
-            case HOST -> List.of("version", "instances");
-            case SAFETY_RULE -> List.of("version", "builtIn");
-            case ALERT_RULE -> List.of("description", "unit", "runbookUrl");
-            default -> List.of("version");
-        };
+    /** Returns a resource from the API for printing. A declared one gets its {@code kind}, which makes it a manifest. */
+    public JsonNode toDocument(JsonNode resource) {
+        return type == Type.DECLARED ? Json.object().put("kind", manifestName()).setAll(resource.asObject()) : resource;
     }
 
     /** The plural names, for completion and help. */

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.maintenance;
 
-import dev.holdfast.api.NodeView;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.maintenance.decision.Action;
@@ -146,8 +145,8 @@ public final class ActionExecutor {
 
     private UnaryOperator<OperationObservations> setAdminState(Action.SetAdminState command, String onBehalfOf) {
         try {
-            NodeView updated = clients.adminStates().setAdminState(command, onBehalfOf);
-            log.info("set {} to {}: {}", command.node(), updated.adminState(), command.reason());
+            clients.adminStates().setAdminState(command, onBehalfOf);
+            log.info("set {} to {}: {}", command.node(), command.adminState(), command.reason());
             return observations -> observations.withoutFailedCommand(command.node());
         } catch (RestClientException e) {
             String failure = CallFailures.describe(e);

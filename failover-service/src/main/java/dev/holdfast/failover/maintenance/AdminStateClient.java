@@ -1,7 +1,6 @@
 package dev.holdfast.failover.maintenance;
 
 import dev.holdfast.api.AdminStateRequest;
-import dev.holdfast.api.NodeView;
 import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.access.OnBehalfOf;
@@ -27,7 +26,7 @@ public final class AdminStateClient {
      *
      * @throws RestClientException if the state was not set
      */
-    public NodeView setAdminState(Action.SetAdminState action, String onBehalfOf) {
+    public NodesApi.UpdatedNode setAdminState(Action.SetAdminState action, String onBehalfOf) {
         Map<String, String> headers =
                 Map.of(OnBehalfOf.HEADER, onBehalfOf, HttpHeaders.IF_MATCH, VersionTag.of(action.expectedVersion()));
         AdminStateRequest request = new AdminStateRequest(action.adminState(), Optional.of(action.reason()));

@@ -55,8 +55,7 @@ class ClientsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private static final String NODE_VIEW = """
-            {"id":"node-1","cluster":"shop","region":"eu","zone":"a","address":"127.0.0.1:8081","weight":1,"tier":0,"role":"ACTIVE",
-             "labels":{},"adminState":"DRAINING","phase":"SERVING","health":"HEALTHY","takesTraffic":false,"version":8}""";
+            {"id":"node-1","version":8,"spec":{"cluster":"shop"},"status":{"adminState":"DRAINING"}}""";
 
     private static final String PROBE = """
             {"outcome":"SUCCESS","at":"2026-01-01T00:00:00Z","latency":"3ms","detail":"200 from GET /"}""";

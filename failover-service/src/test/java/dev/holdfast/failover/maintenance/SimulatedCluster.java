@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.AdminStateRequest;
 import dev.holdfast.api.NodeProbeApi;
-import dev.holdfast.api.NodeView;
 import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayNodesApi;
@@ -369,12 +368,7 @@ public final class SimulatedCluster {
     private final class FakeRegionService implements NodesApi {
 
         @Override
-        public NodeView node(NodeId id) {
-            throw new UnsupportedOperationException("the reconciler reads nodes from the store");
-        }
-
-        @Override
-        public NodeView setAdminState(NodeId id, boolean force, AdminStateRequest request) {
+        public UpdatedNode setAdminState(NodeId id, boolean force, AdminStateRequest request) {
             requireReachable(!regionServiceDown);
             return store.change(change -> {
                 Node node = change.node(id).orElseThrow();
@@ -391,7 +385,7 @@ public final class SimulatedCluster {
                     }
                 }
                 Node changed = applyAdminState(change, id, request.adminState());
-                return NodeView.of(changed, change.clusterSnapshot(SHOP).orElseThrow());
+                return new UpdatedNode(changed.version());
             });
         }
     }

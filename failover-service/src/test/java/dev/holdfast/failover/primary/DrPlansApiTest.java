@@ -13,8 +13,14 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import com.jayway.jsonpath.JsonPath;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.failover.drplan.model.DrEvent;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanId;
+import dev.holdfast.failover.drplan.model.DrPlanReadiness;
+import dev.holdfast.failover.drplan.model.RecordedReadiness;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -28,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.ResultActions;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.JsonNode;
 
 class DrPlansApiTest extends FailoverApiTestBase {
 
@@ -96,7 +103,49 @@ class DrPlansApiTest extends FailoverApiTestBase {
         mvc.perform(declaration(APPROVE_AND_SWITCH + "- {id: settle, wait: 1s}"))
                 .andExpect(status().isOk());
         mvc.perform(declaration(truncated).queryParam("confirm", "plan-" + db))
-                .andExpect(jsonPath("$.declaration.steps.length()").value(1));
+                .andExpect(jsonPath("$.spec.steps.length()").value(1));
+    }
+
+    @Test
+    void putAcceptsTheSpecUnchanged() throws Exception {
+        String step = "- {id: call, http: {url: \"http://a.test/x\", authorization: s3cret}}";
+        JsonNode stored = HoldfastJson.jsonMapper()
+                .readTree(mvc.perform(declaration(APPROVE_AND_SWITCH + step))
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsString());
+
+        mvc.perform(withScope("admin", put(plan()))
+                        .contentType("application/json")
+                        .header("If-Match", "\"" + stored.required("version") + "\"")
+                        .content(stored.required("spec").toString()))
+                .andExpect(status().isOk())
+                .andExpect(
+                        jsonPath("$.version").value(stored.required("version").asLong()));
+    }
+
+    @Test
+    void observedVersionIsAbsentUntilThatVersionIsAssessed() throws Exception {
+        mvc.perform(declaration(APPROVE_AND_SWITCH));
+        DrPlanId id = new DrPlanId("plan-" + db);
+        var check = new DrPlanReadiness.Check(
+                "promote", DrPlanReadiness.CheckType.LAG, DrPlanReadiness.Status.AT_RISK, "Lag.");
+        long version = CLUSTERS.store.change(change -> {
+            change.record(JournalEntry.of(DrEvent.DR_PLAN_READINESS_CHANGED, "test", "assessed"));
+            change.delete(RecordedReadiness.TYPE, id);
+            change.put(
+                    RecordedReadiness.TYPE,
+                    new RecordedReadiness(id, DrPlanReadiness.of(List.of(check), change.now()), Revision.NONE));
+            return DrPlan.require(change, id).version().value();
+        });
+
+        read(plan())
+                .andExpect(jsonPath("$.status.observedVersion").value(version))
+                .andExpect(jsonPath("$.status.conditions[0].status").value("FALSE"))
+                .andExpect(jsonPath("$.status.conditions[0].reason").value("AT_RISK"));
+        mvc.perform(declaration(APPROVE_AND_SWITCH + "- {id: settle, wait: 1s}"))
+                .andExpect(jsonPath("$.status.observedVersion").doesNotExist())
+                .andExpect(jsonPath("$.status.conditions[0].status").value("UNKNOWN"));
     }
 
     @Test
@@ -159,7 +208,7 @@ class DrPlansApiTest extends FailoverApiTestBase {
         mvc.perform(declaration("- {id: a, wait: 1s}")
                         .queryParam("confirm", "plan-" + db)
                         .header("If-Match", etag))
-                .andExpect(jsonPath("$.declaration.steps[0].wait").value("1s"));
+                .andExpect(jsonPath("$.spec.steps[0].wait").value("1s"));
         mvc.perform(declaration("- {id: a, wait: 2s}").header("If-Match", etag)).andExpect(status().is(412));
         read("/api/v1/dr-plans").andExpect(content().string(containsString("plan-" + db)));
     }
@@ -168,7 +217,7 @@ class DrPlansApiTest extends FailoverApiTestBase {
     void masksSecretAndRetainsItOnlyForSameServer() throws Exception {
         String step = "- {id: call, http: {url: \"http://%s\", authorization: \"%s\"}}";
         mvc.perform(declaration(step.formatted("a.test/x", "Bearer s3cret")))
-                .andExpect(jsonPath("$.declaration.steps[0].http.authorization").value("***"));
+                .andExpect(jsonPath("$.spec.steps[0].http.authorization").value("***"));
 
         mvc.perform(declaration(step.formatted("a.test/y", "***"))).andExpect(status().isOk());
         mvc.perform(declaration(step.formatted("b.test/y", "***"))).andExpect(status().is(422));

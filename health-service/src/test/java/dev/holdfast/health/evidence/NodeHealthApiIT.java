@@ -265,8 +265,13 @@ class NodeHealthApiIT {
 
         String rule = "/api/v1/alert-rules/DRILL_OBJECTIVE_MISSED";
         mvc.perform(json(as("operate", put(rule)), "{}")).andExpect(status().isForbidden());
+        JsonNode firing = read(as("read", get(rule)));
+        assertThat(firing.at("/status/conditions/0/status").asString()).isEqualTo("TRUE");
+        assertThat(read(json(as("admin", put(rule)), firing.required("spec").toString())
+                        .header("If-Match", "\"" + firing.required("version") + "\"")))
+                .isEqualTo(firing);
         mvc.perform(json(as("admin", put(rule)), "{\"enabled\": false}"))
-                .andExpect(jsonPath("$.enabled").value(false));
+                .andExpect(jsonPath("$.spec.enabled").value(false));
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> mvc.perform(as("read", get(alert)))
                         .andExpect(jsonPath("$.state").value("RESOLVED")));

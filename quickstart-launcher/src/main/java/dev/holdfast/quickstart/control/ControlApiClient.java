@@ -108,9 +108,9 @@ public final class ControlApiClient {
             return;
         }
         JsonNode current = existing.get();
-        ObjectNode declaration = (ObjectNode) current.path("declaration").deepCopy();
+        ObjectNode declaration = (ObjectNode) current.required("spec").deepCopy();
         update.accept(declaration);
-        if (!declaration.equals(current.path("declaration"))) {
+        if (!declaration.equals(current.required("spec"))) {
             put(
                     path + MOVE_NODES,
                     declaration,

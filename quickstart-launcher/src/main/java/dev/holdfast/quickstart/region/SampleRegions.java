@@ -106,9 +106,9 @@ public final class SampleRegions {
 
     private Set<String> regionsTakingTraffic(String cluster) throws IOException, InterruptedException {
         return api.get("/api/v1/clusters/" + cluster).stream()
-                .flatMap(found -> found.path("nodes").valueStream())
-                .filter(node -> node.path("takesTraffic").asBoolean())
-                .map(node -> node.path("region").asString())
+                .flatMap(found -> found.requiredAt("/status/nodes").valueStream())
+                .filter(node -> node.requiredAt("/status/takesTraffic").asBoolean())
+                .map(node -> node.requiredAt("/spec/region").asString())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -72,9 +72,9 @@ public final class SampleCluster {
         Set<String> expected = new TreeSet<>();
         JsonNode cluster = api.get(CLUSTER_PATH)
                 .orElseThrow(() -> new IOException("the cluster \"sample\" was deleted during startup"));
-        for (JsonNode node : cluster.path("nodes")) {
-            boolean enabled = node.path("adminState").asString().equals("ENABLED")
-                    && node.path("weight").asInt() > 0;
+        for (JsonNode node : cluster.requiredAt("/status/nodes")) {
+            boolean enabled = node.requiredAt("/status/adminState").asString().equals("ENABLED")
+                    && node.requiredAt("/spec/weight").asInt() > 0;
             if (enabled && SampleNodes.names().contains(node.path("id").asString())) {
                 expected.add(node.path("id").asString());
             }
@@ -120,8 +120,8 @@ public final class SampleCluster {
         for (String name : missing) {
             states.add(name + ": "
                     + api.get("/api/v1/nodes/" + name)
-                            .map(node -> "phase " + node.path("phase").asString() + ", health "
-                                    + node.path("health").asString())
+                            .map(node -> "phase " + node.at("/status/phase").asString() + ", health "
+                                    + node.at("/status/health").asString())
                             .orElse("not declared"));
         }
         return String.join("; ", states);

@@ -34,6 +34,11 @@ public record RoutingControlSnapshot(
         clusters = List.copyOf(clusters);
     }
 
+    /** Returns how many of the rule's controls allow traffic. */
+    public long countControlsOn(SafetyRule rule) {
+        return rule.controls().stream().filter(states()::allowsTraffic).count();
+    }
+
     ControlStates states() {
         Map<RoutingControlId, ControlState> states = new HashMap<>();
         recorded.forEach(control -> states.put(control.id(), control.state()));

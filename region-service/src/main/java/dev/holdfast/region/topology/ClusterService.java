@@ -2,12 +2,10 @@ package dev.holdfast.region.topology;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
-import dev.holdfast.api.NodeView;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
@@ -41,6 +39,8 @@ import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.status.CurrentHealth;
+import dev.holdfast.region.status.TopologyStatus;
 import dev.holdfast.region.store.Workloads;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,10 +79,9 @@ final class ClusterService {
         List<Node> nodes = snapshot.nodes();
         return new ClusterView(
                 cluster.id(),
+                cluster.version(),
                 toDeclaration(cluster, declaredNodes(nodes, dynamicNodeIds(view, cluster.id(), nodes))),
-                nodes.stream().map(node -> NodeView.of(node, snapshot)).toList(),
-                snapshot.primary().map(primary -> PrimaryView.of(view.globalPause(), primary)),
-                cluster.version());
+                TopologyStatus.ofCluster(snapshot, view.globalPause()));
     }
 
     /**

@@ -32,6 +32,8 @@ import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.status.CurrentHealth;
+import dev.holdfast.region.status.TopologyStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,7 @@ final class NodeService {
                         cluster, List.of(node), view.health(node.id()).stream().toList(), view.primary(cluster.id()))
                 .with(view.spares(cluster.id()))
                 .withDisabledRegions(DisabledRegions.of(view.routingControls()).forCluster(cluster.id()));
-        return NodeView.of(node, CurrentHealth.of(view).apply(snapshot));
+        return TopologyStatus.nodeView(node, CurrentHealth.of(view).apply(snapshot));
     }
 
     /** If the address changes, the health of the node is evaluated from scratch. */

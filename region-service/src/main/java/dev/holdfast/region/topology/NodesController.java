@@ -26,6 +26,8 @@ import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.status.CurrentHealth;
+import dev.holdfast.region.status.TopologyStatus;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -82,11 +84,14 @@ class NodesController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<NodeId> after) {
         List<NodeView> matching = store.read(NodesController::allNodeViews).stream()
-                .filter(node -> cluster.isEmpty() || cluster.get().equals(node.cluster()))
-                .filter(node -> region.isEmpty() || region.get().equals(node.region()))
-                .filter(node -> zone.isEmpty() || zone.get().equals(node.zone()))
-                .filter(node -> adminState.isEmpty() || adminState.get() == node.adminState())
-                .filter(node -> health.isEmpty() || health.get() == node.health())
+                .filter(node -> cluster.isEmpty() || cluster.equals(node.spec().cluster()))
+                .filter(node ->
+                        region.isEmpty() || region.get().equals(node.spec().region()))
+                .filter(node -> zone.isEmpty() || zone.get().equals(node.spec().zone()))
+                .filter(node -> adminState.isEmpty()
+                        || adminState.get() == node.status().adminState())
+                .filter(node ->
+                        health.isEmpty() || health.get() == node.status().health())
                 .toList();
         return Pagination.page(matching, node -> node.id().value(), after.map(NodeId::value), limit);
     }
@@ -219,7 +224,7 @@ class NodesController {
     private static List<NodeView> allNodeViews(StateView view) {
         return ClusterStateReplica.readAll(view).clusters().values().stream()
                 .map(CurrentHealth.of(view))
-                .flatMap(snapshot -> snapshot.nodes().stream().map(node -> NodeView.of(node, snapshot)))
+                .flatMap(snapshot -> snapshot.nodes().stream().map(node -> TopologyStatus.nodeView(node, snapshot)))
                 .sorted(Comparator.comparing(NodeView::id))
                 .toList();
     }

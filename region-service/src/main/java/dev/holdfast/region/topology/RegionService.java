@@ -1,6 +1,8 @@
 package dev.holdfast.region.topology;
 
+import dev.holdfast.api.Condition;
 import dev.holdfast.api.RegionSpec;
+import dev.holdfast.api.RegionStatus;
 import dev.holdfast.api.RegionView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -21,6 +23,8 @@ import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.safety.SafetyDecider;
+import dev.holdfast.region.status.CurrentHealth;
+import dev.holdfast.region.status.TopologyStatus;
 import dev.holdfast.region.store.RegionResources;
 import java.util.List;
 import java.util.Map;
@@ -51,15 +55,13 @@ public final class RegionService {
     }
 
     static RegionView toView(StateView view, Region region) {
-        return viewOf(region, nodesIn(view, region.id()).size());
+        return viewOf(view, region, nodesIn(view, region.id()));
     }
 
     static List<RegionView> toViews(StateView view, List<Region> regions) {
-        Map<RegionId, Long> nodes =
-                view.nodes().stream().collect(Collectors.groupingBy(Node::region, Collectors.counting()));
+        Map<RegionId, List<Node>> nodes = view.nodes().stream().collect(Collectors.groupingBy(Node::region));
         return regions.stream()
-                .map(region ->
-                        viewOf(region, nodes.getOrDefault(region.id(), 0L).intValue()))
+                .map(region -> viewOf(view, region, nodes.getOrDefault(region.id(), List.of())))
                 .toList();
     }
 
@@ -77,7 +79,7 @@ public final class RegionService {
                 declared.labels(),
                 existing.map(Region::version).orElse(Revision.NONE));
         if (existing.filter(desired::equals).isPresent()) {
-            return ResourceResponses.createdOrUpdated(existing, viewOf(desired, nodes.size()), desired.version());
+            return ResourceResponses.createdOrUpdated(existing, viewOf(change, desired, nodes), desired.version());
         }
         Map<String, Object> changes =
                 documents.diff(existing.map(RegionService::toDeclaration), toDeclaration(desired));
@@ -89,7 +91,7 @@ public final class RegionService {
                         .about(id)
                         .with(changes));
         Region stored = change.put(desired);
-        return ResourceResponses.createdOrUpdated(existing, viewOf(stored, nodes.size()), stored.version());
+        return ResourceResponses.createdOrUpdated(existing, viewOf(change, stored, nodes), stored.version());
     }
 
     ResponseEntity<?> patch(StateChange change, Preconditions preconditions, RegionId id, JsonNode patch) {
@@ -129,9 +131,10 @@ public final class RegionService {
         return ResourceResponses.noContent();
     }
 
-    private static RegionView viewOf(Region region, int nodes) {
-        return new RegionView(
-                region.id(), region.displayName(), region.zones(), region.labels(), nodes, region.version());
+    private static RegionView viewOf(StateView view, Region region, List<Node> nodes) {
+        Condition healthy = TopologyStatus.healthy(nodes, CurrentHealth.ofNodes(view, nodes));
+        RegionStatus status = new RegionStatus(region.version(), List.of(healthy), nodes.size());
+        return new RegionView(region.id(), region.version(), toDeclaration(region), status);
     }
 
     private static RegionSpec toDeclaration(Region region) {

@@ -6,7 +6,6 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -15,6 +14,7 @@ import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.safety.RoutingControlSnapshot;
 import dev.holdfast.region.safety.SafetyRule;
 import dev.holdfast.region.safety.SafetyRuleId;
 import dev.holdfast.region.store.RegionResources;
@@ -41,10 +41,9 @@ final class SafetyRuleService {
 
     /** Returns the built-in rule and all user-defined rules, sorted by ID. */
     static List<SafetyRuleView> list(StateView view) {
-        SafetyRule builtIn = SafetyRule.atLeastOneRegion(
-                view.regions().stream().map(Region::id).toList());
-        return Stream.concat(Stream.of(builtIn), view.resources(RegionResources.SAFETY_RULE).stream())
-                .map(SafetyRuleView::of)
+        RoutingControlSnapshot controls = RoutingControlService.snapshot(view, List.of());
+        return Stream.concat(Stream.of(SafetyRule.atLeastOneRegion(controls.regions())), controls.rules().stream())
+                .map(rule -> SafetyRuleView.of(rule, controls))
                 .sorted((one, other) -> one.id().compareTo(other.id()))
                 .toList();
     }
@@ -72,6 +71,14 @@ final class SafetyRuleService {
 
     ResponseEntity<?> declare(
             StateChange change, Preconditions preconditions, SafetyRuleId id, SafetyRuleSpec declared) {
+        if (id.equals(SafetyRule.ONE_REGION)) {
+            // A client that puts back every rule that it has read also sends this one.
+            SafetyRuleView builtIn = readView(change, id);
+            if (builtIn.spec().equals(declared)) {
+                preconditions.require("safety rule " + id, Optional.of(builtIn.version()));
+                return ResourceResponses.createdOrUpdated(Optional.of(builtIn), builtIn, builtIn.version());
+            }
+        }
         Optional<SafetyRule> existing = find(change, id);
         preconditions.require("safety rule " + id, existing.map(SafetyRule::version));
         Violations violations = documents.validate(declared);
@@ -87,7 +94,7 @@ final class SafetyRuleService {
                 existing.map(SafetyRule::version).orElse(Revision.NONE));
         SafetyRule stored =
                 existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired, ""));
-        return ResourceResponses.createdOrUpdated(existing, SafetyRuleView.of(stored), stored.version());
+        return ResourceResponses.createdOrUpdated(existing, readView(change, id), stored.version());
     }
 
     ResponseEntity<?> setMasterSwitch(
@@ -102,7 +109,7 @@ final class SafetyRuleService {
         SafetyRule desired = rule.withMasterSwitch(request.state());
         String reason = request.reason().map(why -> ": " + why).orElse("");
         SafetyRule stored = desired.equals(rule) ? rule : saveAndJournal(change, Optional.of(rule), desired, reason);
-        return ResourceResponses.createdOrUpdated(Optional.of(rule), SafetyRuleView.of(stored), stored.version());
+        return ResourceResponses.createdOrUpdated(Optional.of(rule), readView(change, id), stored.version());
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, SafetyRuleId id) {

@@ -1,42 +1,32 @@
 package dev.holdfast.region.topology;
 
+import dev.holdfast.api.Condition;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.routing.ControlState;
-import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.region.safety.RoutingControlSnapshot;
 import dev.holdfast.region.safety.SafetyRule;
 import dev.holdfast.region.safety.SafetyRuleId;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * The API representation of a safety rule.
+ * A safety rule and the state of its routing controls.
  *
- * @param id rule ID
- * @param controls IDs of the routing controls covered
- * @param atLeast minimum number of controls that must stay on
- * @param masterSwitch switch that must be {@code ON} for the controls to change
- * @param waitPeriod minimum time between changes to the controls
- * @param builtIn whether this is a built-in rule, which cannot be changed or overridden
- * @param version revision of the last change to this resource
+ * @param id the ID of the safety rule
+ * @param version the revision of the last change, for use in {@code If-Match}; 0 for the built-in rule
+ * @param spec the declaration, which {@code PUT} accepts unchanged
+ * @param status the observed state
  */
-public record SafetyRuleView(
-        SafetyRuleId id,
-        List<RoutingControlId> controls,
-        Optional<Integer> atLeast,
-        Optional<ControlState> masterSwitch,
-        Duration waitPeriod,
-        boolean builtIn,
-        Revision version) {
+public record SafetyRuleView(SafetyRuleId id, Revision version, SafetyRuleSpec spec, SafetyRuleStatus status) {
 
-    public static SafetyRuleView of(SafetyRule rule) {
-        return new SafetyRuleView(
-                rule.id(),
-                rule.controls(),
-                rule.atLeast(),
-                rule.masterSwitch(),
-                rule.waitPeriod(),
-                rule.id().equals(SafetyRule.ONE_REGION),
-                rule.version());
+    static SafetyRuleView of(SafetyRule rule, RoutingControlSnapshot controls) {
+        long on = controls.countControlsOn(rule);
+        boolean satisfied = on >= rule.atLeast().orElse(0);
+        Condition condition = new Condition(
+                "SATISFIED",
+                satisfied ? Condition.Status.TRUE : Condition.Status.FALSE,
+                satisfied ? "ENOUGH_CONTROLS_ON" : "TOO_FEW_CONTROLS_ON",
+                "Controls that are on: " + on + " of " + rule.controls().size() + ".");
+        SafetyRuleStatus status = new SafetyRuleStatus(
+                rule.version(), List.of(condition), rule.id().equals(SafetyRule.ONE_REGION));
+        return new SafetyRuleView(rule.id(), rule.version(), SafetyRuleSpec.of(rule), status);
     }
 }

@@ -54,7 +54,7 @@ class SynchronizationTest extends ApiTest {
         assertThat(lastEvent().entry().node()).contains(new NodeId("shop-1"));
         assertThat(get("/api/v1/nodes/shop-1"))
                 .bodyJson()
-                .extractingPath("$.takesTraffic")
+                .extractingPath("$.status.takesTraffic")
                 .isEqualTo(true);
         assertThat(node("shop-2").synchronizedIn()).isEmpty();
     }

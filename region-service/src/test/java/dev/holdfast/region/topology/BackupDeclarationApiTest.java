@@ -61,7 +61,7 @@ class BackupDeclarationApiTest extends ApiTest {
         assertThat(expectSuccess(put(PATH, declaration("{\"repository\": {\"directory\": \"/mnt/backups\"}}"))))
                 .bodyJson()
                 .isLenientlyEqualTo("""
-                        {"declaration": {"postgresql": {"bootstrap": "INITDB", "backup": {"engine": "PGBACKREST",
+                        {"spec": {"postgresql": {"bootstrap": "INITDB", "backup": {"engine": "PGBACKREST",
                           "schedule": {"full": "0 1 * * 0", "differential": "0 1 * * 1-6", "timeZone": "UTC"},
                           "retention": {}}}}}""");
     }
@@ -90,10 +90,7 @@ class BackupDeclarationApiTest extends ApiTest {
 
         expectSuccess(put(
                 PATH,
-                HoldfastJson.jsonMapper()
-                        .readTree(body(get(PATH)))
-                        .path("declaration")
-                        .toString()));
+                HoldfastJson.jsonMapper().readTree(body(get(PATH))).path("spec").toString()));
 
         assertThat(revision()).isEqualTo(before);
         assertStoredSecrets(KEY, "SECRET-access-key");
@@ -143,7 +140,7 @@ class BackupDeclarationApiTest extends ApiTest {
         String both = "{\"repository\": %s, \"secondRepository\": %s}";
         expectSuccess(put(PATH, declaration(both.formatted(azure, gcs))));
         BackupSettings before = stored().orElseThrow();
-        JsonNode masked = HoldfastJson.jsonMapper().readTree(body(get(PATH))).at("/declaration/postgresql/backup");
+        JsonNode masked = HoldfastJson.jsonMapper().readTree(body(get(PATH))).at("/spec/postgresql/backup");
 
         expectSuccess(put(PATH, declaration(both.formatted(masked.get("secondRepository"), masked.get("repository")))));
 

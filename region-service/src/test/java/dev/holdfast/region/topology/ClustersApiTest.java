@@ -33,13 +33,16 @@ class ClustersApiTest extends ApiTest {
         expectSuccess(put("/api/v1/regions/eu", EU));
         MvcTestResult created = put(PATH, SHOP).exchange();
         assertThat(created).hasStatus(HttpStatus.CREATED);
-        assertThat(created).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SYNCHRONIZING");
-        assertThat(created).bodyJson().extractingPath("$.nodes[1].adminState").isEqualTo("ENABLED");
         assertThat(created)
                 .bodyJson()
-                .extractingPath("$.declaration.check.interval")
-                .isEqualTo("1s");
-        assertThat(created).bodyJson().doesNotHavePath("$.declaration.nodes[0].adminState");
+                .extractingPath("$.status.nodes[0].status.phase")
+                .isEqualTo("SYNCHRONIZING");
+        assertThat(created)
+                .bodyJson()
+                .extractingPath("$.status.nodes[1].status.adminState")
+                .isEqualTo("ENABLED");
+        assertThat(created).bodyJson().extractingPath("$.spec.check.interval").isEqualTo("1s");
+        assertThat(created).bodyJson().doesNotHavePath("$.spec.nodes[0].adminState");
 
         MvcTestResult fetched = get(PATH);
         assertThat(body(fetched)).isEqualTo(body(created));
@@ -56,9 +59,9 @@ class ClustersApiTest extends ApiTest {
         MvcTestResult fetched = get(PATH);
         assertThat(fetched)
                 .bodyJson()
-                .extractingPath("$.declaration.restart.authorization")
+                .extractingPath("$.spec.restart.authorization")
                 .isEqualTo("***");
-        String declaration = JSON.readTree(body(fetched)).path("declaration").toString();
+        String declaration = JSON.readTree(body(fetched)).path("spec").toString();
         Revision before = revision();
         expectSuccess(put(PATH, declaration));
         assertThat(revision()).isEqualTo(before);
@@ -113,10 +116,7 @@ class ClustersApiTest extends ApiTest {
                 """;
         MvcTestResult created = putYaml(PATH, document).exchange();
         assertThat(created).hasStatus(HttpStatus.CREATED);
-        assertThat(created)
-                .bodyJson()
-                .extractingPath("$.declaration.check.interval")
-                .isEqualTo("250ms");
+        assertThat(created).bodyJson().extractingPath("$.spec.check.interval").isEqualTo("250ms");
         for (String type : new String[] {"application/x-yaml", "text/yaml", "application/yaml;charset=UTF-8"}) {
             assertThat(putYaml(PATH, document).contentType(type)).hasStatus(HttpStatus.OK);
         }
@@ -131,7 +131,7 @@ class ClustersApiTest extends ApiTest {
         assertThat(revision()).isEqualTo(before);
         // Sending back the declaration from a GET response changes nothing either.
         MvcTestResult fetched = get(PATH);
-        String declaration = body(fetched).replaceFirst("(?s).*\"declaration\":(\\{.*}),\"nodes\":\\[\\{.*", "$1");
+        String declaration = JSON.readTree(body(fetched)).required("spec").toString();
         assertThat(put(PATH, declaration)).hasStatus(HttpStatus.OK);
         assertThat(revision()).isEqualTo(before);
     }
@@ -147,14 +147,26 @@ class ClustersApiTest extends ApiTest {
 
         MvcTestResult patched = expectSuccess(patch(PATH, "{\"synchronization\": {\"path\": \"/sync\"}}"));
 
-        assertThat(patched).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SERVING");
-        assertThat(patched).bodyJson().extractingPath("$.nodes[0].takesTraffic").isEqualTo(true);
+        assertThat(patched)
+                .bodyJson()
+                .extractingPath("$.status.nodes[0].status.phase")
+                .isEqualTo("SERVING");
+        assertThat(patched)
+                .bodyJson()
+                .extractingPath("$.status.nodes[0].status.takesTraffic")
+                .isEqualTo(true);
         // This node is down, so its hook is called when it recovers.
-        assertThat(patched).bodyJson().extractingPath("$.nodes[1].phase").isEqualTo("SYNCHRONIZING");
+        assertThat(patched)
+                .bodyJson()
+                .extractingPath("$.status.nodes[1].status.phase")
+                .isEqualTo("SYNCHRONIZING");
         assertThat(String.valueOf(lastEvent().entry().evidence())).contains("assumedSynchronized=[shop-1]");
 
         setVerdict("shop-1", HealthStatus.UNHEALTHY, 4);
-        assertThat(get(PATH)).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SYNCHRONIZING");
+        assertThat(get(PATH))
+                .bodyJson()
+                .extractingPath("$.status.nodes[0].status.phase")
+                .isEqualTo("SYNCHRONIZING");
     }
 
     @Test
@@ -171,18 +183,14 @@ class ClustersApiTest extends ApiTest {
 
         assertThat(declared)
                 .bodyJson()
-                .extractingPath("$.nodes[*].id")
+                .extractingPath("$.status.nodes[*].id")
                 .asArray()
                 .containsExactly("web-x1");
         assertThat(declared)
                 .bodyJson()
-                .extractingPath("$.nodes[0].takesTraffic")
+                .extractingPath("$.status.nodes[0].status.takesTraffic")
                 .isEqualTo(true);
-        assertThat(declared)
-                .bodyJson()
-                .extractingPath("$.declaration.nodes")
-                .asArray()
-                .isEmpty();
+        assertThat(declared).bodyJson().extractingPath("$.spec.nodes").asArray().isEmpty();
         expectProblem(put(PATH, SHOP.replace("shop-1", "web-x1")), 422, "validation-failed", "nodes[0].id");
     }
 
@@ -225,9 +233,18 @@ class ClustersApiTest extends ApiTest {
         setVerdict("shop-2", HealthStatus.HEALTHY, 0);
         markSynchronized("shop-2", 0);
         MvcTestResult moved = expectSuccess(put(PATH, SHOP.replace("10.0.0.1:8080", "10.0.0.9:8080")));
-        assertThat(moved).bodyJson().extractingPath("$.nodes[0].health").isEqualTo("UNKNOWN");
-        assertThat(moved).bodyJson().extractingPath("$.nodes[0].takesTraffic").isEqualTo(false);
-        assertThat(moved).bodyJson().extractingPath("$.nodes[1].takesTraffic").isEqualTo(true);
+        assertThat(moved)
+                .bodyJson()
+                .extractingPath("$.status.nodes[0].status.health")
+                .isEqualTo("UNKNOWN");
+        assertThat(moved)
+                .bodyJson()
+                .extractingPath("$.status.nodes[0].status.takesTraffic")
+                .isEqualTo(false);
+        assertThat(moved)
+                .bodyJson()
+                .extractingPath("$.status.nodes[1].status.takesTraffic")
+                .isEqualTo(true);
         assertThat(node("shop-1").synchronizedIn()).isEmpty();
         assertThat(store.<java.util.Optional<?>>read(view -> view.health(new NodeId("shop-1"))))
                 .isEmpty();
@@ -239,20 +256,14 @@ class ClustersApiTest extends ApiTest {
         MvcTestResult patched = expectSuccess(patch(PATH, """
                 {"check": {"interval": "3s"}, "routes": null, "restart": {"url": "http://10.0.0.1:9900/{node}"}}"""));
         assertThat(patched).hasStatus(HttpStatus.OK);
+        assertThat(patched).bodyJson().extractingPath("$.spec.check.interval").isEqualTo("3s");
+        assertThat(patched).bodyJson().extractingPath("$.spec.routes").asArray().isEmpty();
+        assertThat(patched).bodyJson().extractingPath("$.spec.restart.timeout").isEqualTo("60s");
         assertThat(patched)
                 .bodyJson()
-                .extractingPath("$.declaration.check.interval")
-                .isEqualTo("3s");
-        assertThat(patched)
-                .bodyJson()
-                .extractingPath("$.declaration.routes")
+                .extractingPath("$.status.nodes")
                 .asArray()
-                .isEmpty();
-        assertThat(patched)
-                .bodyJson()
-                .extractingPath("$.declaration.restart.timeout")
-                .isEqualTo("60s");
-        assertThat(patched).bodyJson().extractingPath("$.nodes").asArray().hasSize(2);
+                .hasSize(2);
 
         expectProblem(patch(PATH, "{\"check\": {\"intervall\": \"3s\"}}"), 400, "unknown-field", "check.intervall");
         expectProblem(patch(PATH, "{\"check\": {\"interval\": 3}}"), 400, "invalid-value", "check.interval");

@@ -37,9 +37,18 @@ class NodesApiTest extends ApiTest {
                   {"id": "pool-1", "region": "eu", "zone": "a", "address": "10.0.1.1:80"},
                   {"id": "pool-2", "region": "eu", "zone": "a", "address": "10.0.1.2:80", "spare": true}]}"""));
 
-        assertThat(get("/api/v1/nodes/pool-1")).bodyJson().isLenientlyEqualTo("{\"spare\": false}");
-        assertThat(get("/api/v1/nodes/pool-2")).bodyJson().isLenientlyEqualTo("{\"spare\": true}");
-        assertThat(get("/api/v1/nodes/shop-1")).hasStatusOk().bodyJson().doesNotHavePath("$.spare");
+        assertThat(get("/api/v1/nodes/pool-1"))
+                .bodyJson()
+                .extractingPath("$.spec.spare")
+                .isEqualTo(false);
+        assertThat(get("/api/v1/nodes/pool-2"))
+                .bodyJson()
+                .extractingPath("$.spec.spare")
+                .isEqualTo(true);
+        assertThat(get("/api/v1/nodes/pool-2"))
+                .bodyJson()
+                .extractingPath("$.status.role")
+                .isEqualTo("SPARE");
     }
 
     @Test
@@ -47,8 +56,8 @@ class NodesApiTest extends ApiTest {
         String clusterBefore = etag(get("/api/v1/clusters/shop"));
         MvcTestResult added = put("/api/v1/nodes/shop-3", THIRD).exchange();
         assertThat(added).hasStatus(HttpStatus.CREATED);
-        assertThat(added).bodyJson().extractingPath("$.phase").isEqualTo("SYNCHRONIZING");
-        assertThat(added).bodyJson().extractingPath("$.takesTraffic").isEqualTo(false);
+        assertThat(added).bodyJson().extractingPath("$.status.phase").isEqualTo("SYNCHRONIZING");
+        assertThat(added).bodyJson().extractingPath("$.status.takesTraffic").isEqualTo(false);
         assertThat(lastEvent().entry().type()).isEqualTo(EventType.NODE_DECLARED);
         // Replacing the cluster from a stale copy would silently remove the new node.
         expectProblem(
@@ -62,7 +71,7 @@ class NodesApiTest extends ApiTest {
     void patchesAndDeletesANode() {
         MvcTestResult patched =
                 expectSuccess(patch("/api/v1/nodes/shop-1", "{\"weight\": 7, \"labels\": {\"tier\": \"gold\"}}"));
-        assertThat(patched).bodyJson().extractingPath("$.weight").isEqualTo(7);
+        assertThat(patched).bodyJson().extractingPath("$.spec.weight").isEqualTo(7);
         assertThat(lastEvent().entry().evidence())
                 .isEqualTo(Map.of("labels.tier", Map.of("to", "gold"), "weight", Map.of("from", 1, "to", 7)));
         assertThat(delete("/api/v1/nodes/shop-1")).hasStatus(HttpStatus.NO_CONTENT);
@@ -95,7 +104,7 @@ class NodesApiTest extends ApiTest {
     void setsTheAdminState() {
         String path = "/api/v1/nodes/shop-1/admin-state";
         MvcTestResult set = expectSuccess(put(path, "{\"adminState\": \"DRAINING\", \"reason\": \"disk\"}"));
-        assertThat(set).bodyJson().extractingPath("$.adminState").isEqualTo("DRAINING");
+        assertThat(set).bodyJson().extractingPath("$.status.adminState").isEqualTo("DRAINING");
         assertThat(lastEvent().entry().type()).isEqualTo(EventType.NODE_ADMIN_STATE_CHANGED);
         assertThat(lastEvent().entry().evidence())
                 .isEqualTo(Map.of("from", "ENABLED", "to", "DRAINING", "reason", "disk"));

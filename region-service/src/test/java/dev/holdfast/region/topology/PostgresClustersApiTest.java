@@ -41,12 +41,13 @@ class PostgresClustersApiTest extends ApiTest {
         pause();
 
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
-                {"primary": {"phase": "STEADY", "epoch": 1, "primary": "pg-1",
-                             "paused": {"by": "me", "reason": "upgrade", "since": "2026-01-01T00:00:00Z"}},
-                 "nodes": [
-                   {"id": "pg-1", "role": "PRIMARY", "agent": "10.0.0.1:8008", "priority": 100, "nofailover": false},
-                   {"id": "pg-2", "role": "STANDBY", "agent": "10.0.0.2:8008", "priority": 200, "nofailover": true},
-                   {"id": "pg-3", "role": "STANDBY", "agent": "10.0.0.3:8008", "priority": 100, "nofailover": false}]}""");
+                {"status": {
+                  "primary": {"phase": "STEADY", "epoch": 1, "primary": "pg-1",
+                              "paused": {"by": "me", "reason": "upgrade", "since": "2026-01-01T00:00:00Z"}},
+                  "nodes": [
+                    {"id": "pg-1", "status": {"role": "PRIMARY"}, "spec": {"agent": "10.0.0.1:8008", "priority": 100}},
+                    {"id": "pg-2", "status": {"role": "STANDBY"}, "spec": {"priority": 200, "nofailover": true}},
+                    {"id": "pg-3", "status": {"role": "STANDBY"}, "spec": {"priority": 100, "nofailover": false}}]}}""");
     }
 
     @Test
@@ -54,10 +55,9 @@ class PostgresClustersApiTest extends ApiTest {
         declareShop();
         assertThat(get("/api/v1/clusters/shop"))
                 .bodyJson()
-                .doesNotHavePath("$.primary")
-                .doesNotHavePath("$.nodes[0].agent")
-                .doesNotHavePath("$.nodes[0].priority")
-                .doesNotHavePath("$.nodes[0].nofailover");
+                .hasPath("$.status.nodes[0].spec")
+                .doesNotHavePath("$.status.primary")
+                .doesNotHavePath("$.status.nodes[0].spec.agent");
     }
 
     @ParameterizedTest
@@ -113,7 +113,7 @@ class PostgresClustersApiTest extends ApiTest {
         markSynchronized("pg-2", 1);
         assertThat(get("/api/v1/nodes/pg-1"))
                 .bodyJson()
-                .extractingPath("$.takesTraffic")
+                .extractingPath("$.status.takesTraffic")
                 .isEqualTo(true);
 
         setVerdict("pg-1", HealthStatus.UNHEALTHY, 1);
@@ -170,7 +170,7 @@ class PostgresClustersApiTest extends ApiTest {
         expectSuccess(patch(PATH, hook("http://hooks/ask", "Bearer first")));
         assertThat(parameters()).containsExactly(entry("max_connections", "200"), entry("work_mem", "16MB"));
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
-                {"declaration": {"postgresql": {"parameters": {"max_connections": "200", "work_mem": "16MB"}}}}""");
+                {"spec": {"postgresql": {"parameters": {"max_connections": "200", "work_mem": "16MB"}}}}""");
     }
 
     @ParameterizedTest
@@ -194,7 +194,7 @@ class PostgresClustersApiTest extends ApiTest {
         expectSuccess(patch(PATH, verification("SELECT count(*)\\n  FROM orders")));
         expectSuccess(patch(PATH, hook("http://hooks/ask", "Bearer first")));
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
-                {"declaration": {"postgresql": {"failover": {"verification": {"timeout": "5s", "checks": [
+                {"spec": {"postgresql": {"failover": {"verification": {"timeout": "5s", "checks": [
                     {"name": "orders-total", "database": "shop", "sql": "SELECT count(*)\\n  FROM orders"}]}}}}}""");
     }
 

@@ -27,12 +27,12 @@ class PublicationApiTest extends ApiTest {
         expectSuccess(patch(PATH, DNS));
 
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
-                {"declaration": {"publish": {"dns": {
+                {"spec": {"publish": {"dns": {
                     "zone": "example.org.", "primary": "orders.example.org.", "ttl": "5s"}}}}""");
         assertThat(lastEvent().entry().message()).contains("publish");
 
         expectSuccess(patch(PATH + "?force=true&reason=moved", "{\"publish\": null}"));
-        assertThat(get(PATH)).bodyJson().doesNotHavePath("$.declaration.publish");
+        assertThat(get(PATH)).bodyJson().doesNotHavePath("$.spec.publish");
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ class RegionsApiTest extends ApiTest {
     void createsAndReturnsRegion() {
         MvcTestResult created = put(PATH, "{\"zones\": [\"a\"]}").exchange();
         assertThat(created).hasStatus(HttpStatus.CREATED);
-        assertThat(created).bodyJson().extractingPath("$.displayName").isEqualTo("eu");
+        assertThat(created).bodyJson().extractingPath("$.spec.displayName").isEqualTo("eu");
         assertThat(body(get(PATH))).isEqualTo(body(created));
         Revision before = revision();
         assertThat(put(PATH, "{\"id\": \"eu\", \"displayName\": \"eu\", \"zones\": [\"a\"]}"))
@@ -52,7 +52,7 @@ class RegionsApiTest extends ApiTest {
         MvcTestResult rejected = expectProblem(put(PATH, "{\"zones\": [\"a\"]}"), 409, "zone-in-use", "zones");
         assertThat(body(rejected)).contains("zone b still has 1 node");
         assertThat(revision()).isEqualTo(before);
-        assertThat(get(PATH)).bodyJson().extractingPath("$.nodes").isEqualTo(2);
+        assertThat(get(PATH)).bodyJson().extractingPath("$.status.nodes").isEqualTo(2);
     }
 
     @Test

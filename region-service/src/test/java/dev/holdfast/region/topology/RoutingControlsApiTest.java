@@ -95,11 +95,11 @@ class RoutingControlsApiTest extends ApiTest {
         expectSuccess(put(CONTROLS + "/eu/shop", OFF));
         assertThat(get("/api/v1/nodes/shop-1"))
                 .bodyJson()
-                .extractingPath("$.takesTraffic")
+                .extractingPath("$.status.takesTraffic")
                 .isEqualTo(false);
         assertThat(get("/api/v1/clusters/shop"))
                 .bodyJson()
-                .extractingPath("$.nodes[*].takesTraffic")
+                .extractingPath("$.status.nodes[*].status.takesTraffic")
                 .asArray()
                 .containsExactly(false, false, true);
         expectProblem(
@@ -165,11 +165,11 @@ class RoutingControlsApiTest extends ApiTest {
         assertThat(get("/api/v1/nodes/pg-1"))
                 .as("the primary still receives writes")
                 .bodyJson()
-                .extractingPath("$.takesTraffic")
+                .extractingPath("$.status.takesTraffic")
                 .isEqualTo(true);
         assertThat(get("/api/v1/nodes/pg-2"))
                 .bodyJson()
-                .extractingPath("$.takesTraffic")
+                .extractingPath("$.status.takesTraffic")
                 .isEqualTo(false);
     }
 

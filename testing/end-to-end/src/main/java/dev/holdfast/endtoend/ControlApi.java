@@ -122,8 +122,8 @@ public final class ControlApi {
         return requireSuccess(http.send(request, BodyHandlers.ofString()));
     }
 
-    JsonNode node(String id) throws IOException, InterruptedException {
-        return get("/api/v1/nodes/" + id);
+    JsonNode nodeStatus(String id) throws IOException, InterruptedException {
+        return get("/api/v1/nodes/" + id).required("status");
     }
 
     /** Returns the gateway's view of the node. */

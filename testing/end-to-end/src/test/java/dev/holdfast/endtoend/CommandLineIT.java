@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The holdfast script against the default quickstart. {@link QuickstartLifecycleIT} runs the slow commands. */
 @ExtendWith(DefaultQuickstart.class)
@@ -106,8 +108,8 @@ class CommandLineIT {
     void emptiesAServingClusterOnlyByForceAndThenAlerts() throws Exception {
         ControlApi control = quickstart.control();
         String cluster = "/api/v1/clusters/retired";
-        String truncated = "kind: Cluster\nid: retired\n";
-        String withRoute = truncated + "routes: [{host: retired.example.com}]\n";
+        String truncated = "{kind: Cluster, id: retired, spec: {}}";
+        String withRoute = "{kind: Cluster, id: retired, spec: {routes: [{host: retired.example.com}]}}";
         control.put(cluster, """
                 {"routes": [{"host": "retired.example.com"}], "check": {"path": "/health"},
                  "nodes": [{"id": "retired-1", "region": "local", "zone": "a", "address": "%s"}]}""".formatted(URI.create(quickstart.node("node-1")).getAuthority()));
@@ -151,12 +153,19 @@ class CommandLineIT {
     }
 
     @Test
-    void exportedClustersApplyUnchanged() throws Exception {
-        String exported = holdfast.run("get clusters --export");
+    void printsMaskedSecretsThatApplyKeeps() throws Exception {
+        String printed = holdfast.run("get cluster sample -o yaml");
 
-        assertThat(exported).contains("***").doesNotContain(quickstart.secret("restart-hook"));
-        assertThat(holdfast.run("apply -f -", exported, 0).out())
-                .contains("cluster/db unchanged", "cluster/sample unchanged");
+        assertThat(printed).contains("***").doesNotContain(quickstart.secret("restart-hook"));
+        assertThat(holdfast.run("apply -f -", printed, 0).out()).contains("cluster/sample unchanged");
+    }
+
+    /** {@link QuickstartLifecycleIT} covers the kinds of which the default quickstart has no resource. */
+    @ParameterizedTest
+    @Tag("system")
+    @ValueSource(strings = {"region", "cluster", "node", "safety-rule", "dr-plan", "alert-rule"})
+    void appliesTheOutputOfGetUnchanged(String kind) throws Exception {
+        holdfast.assertOutputAppliesUnchanged(kind);
     }
 
     @Test

@@ -206,7 +206,7 @@ class ConsolePagesIT {
         control.respond("/failovers", 200, """
                 {"items": [{"id": "web-1", "cluster": "web", "state": "COMPLETED", "kind": "SPARE_ACTIVATION", "revisions": [],
                   "formerPrimary": "web-1", "primary": "web-4", "startedAt": "2026-01-01T10:00:00Z", "endedAt": "2026-01-01T10:00:09Z"}]}""");
-        control.respond("/clusters/web", 200, "{\"declaration\": {\"routes\": []}}");
+        control.respond("/clusters/web", 200, "{\"spec\": {\"routes\": []}}");
         control.publishStatus(FakeStatus.of("", FakeStatus.application("web", 5, """
                 "panic": true, "lostDependency": "orders",
                 "spares": {"epoch": 2, "shortfall": 1,

@@ -117,7 +117,7 @@ class ControlPlaneLossIT {
                 .atMost(RESTART_TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptionsInstanceOf(IOException.class) // The control API may be unavailable.
-                .until(() -> control.node(node).path("health").asString().equals(verdict));
+                .until(() -> control.nodeStatus(node).path("health").asString().equals(verdict));
     }
 
     private long requests(String node) throws IOException, InterruptedException {

@@ -79,7 +79,7 @@ class CpuShortageIT {
                  "nodes": [{"id": "shops-1", "region": "local", "zone": "a", "address": "127.0.0.1:%d"}]}""".formatted(
                         routes, quickstart.ports().node(1)));
 
-        assertThat(cluster.at("/declaration/routes")).hasSize(ROUTES);
+        assertThat(cluster.at("/spec/routes")).hasSize(ROUTES);
         String last = Integer.toString(ROUTES - 1);
         HttpRequest request = HttpRequest.newBuilder(URI.create(quickstart.gateway() + "/shop-" + last))
                 .timeout(TIMEOUT)

@@ -73,7 +73,7 @@ class DeploymentIT {
         return control.get("/api/v1/hosts")
                 .path("items")
                 .valueStream()
-                .allMatch(host -> host.path("instances").asInt() == 0);
+                .allMatch(host -> host.requiredAt("/status/instances").asInt() == 0);
     }
 
     private String deploy(String release, String rollout) throws IOException, InterruptedException {

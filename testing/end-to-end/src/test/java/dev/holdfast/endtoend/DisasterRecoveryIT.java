@@ -168,8 +168,10 @@ class DisasterRecoveryIT {
         assertThat(imported.path("blockedClusters").valueStream().map(JsonNode::asString))
                 .containsExactly("db");
         eventually("the primary of the snapshot has a verdict")
-                .until(() ->
-                        control.node(exportedPrimary).path("health").asString().equals("HEALTHY"));
+                .until(() -> control.nodeStatus(exportedPrimary)
+                        .path("health")
+                        .asString()
+                        .equals("HEALTHY"));
         await("no role changes")
                 .during(Duration.ofSeconds(10))
                 .atMost(Duration.ofSeconds(30))

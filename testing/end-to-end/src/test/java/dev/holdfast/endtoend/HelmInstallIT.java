@@ -296,7 +296,8 @@ class HelmInstallIT {
         JsonNode store = awaitRedundantStore(control);
         assertThat(store.path("primary").asString()).isNotEqualTo(formerPrimary);
         assertThat(store.findValuesAsString("type")).containsOnlyOnce("CLUSTER_BOOTSTRAPPED");
-        assertThat(control.get("/api/v1/regions/kept").has("zones")).isTrue();
+        assertThat(control.get("/api/v1/regions/kept").path("spec").has("zones"))
+                .isTrue();
         shell.run(upgrade);
         assertThat(kubectl("get configmap holdfast-store-record -o jsonpath={.data.record}"))
                 .contains("FAILOVER_STARTED");

@@ -182,7 +182,7 @@ class HighlyAvailableStoreIT {
     }
 
     private void assertExists(String path) {
-        eventually().until(() -> quickstart.control().get(path).has("zones"));
+        eventually().until(() -> quickstart.control().get(path).path("spec").has("zones"));
     }
 
     private static ConditionFactory eventually() {

@@ -52,4 +52,15 @@ record HoldfastCommand(RunningQuickstart quickstart) {
             Files.delete(err);
         }
     }
+
+    /** Asserts that {@code diff} and {@code apply} accept the list of this kind in each format, and change nothing. */
+    void assertOutputAppliesUnchanged(String kind) throws Exception {
+        for (String format : List.of("yaml", "json")) {
+            String printed = run("get " + kind + " -o " + format);
+            assertThat(run("diff -f -", printed, 0).out()).isEmpty();
+            assertThat(run("apply -f -", printed, 0).out().lines())
+                    .isNotEmpty()
+                    .allMatch(line -> line.endsWith(" unchanged"));
+        }
+    }
 }

@@ -100,7 +100,7 @@ class NetworkPartitionIT {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     for (String node : nodes) {
-                        if (!control.node(node).path("health").asString().equals(status)) {
+                        if (!control.nodeStatus(node).path("health").asString().equals(status)) {
                             return false;
                         }
                     }

@@ -117,7 +117,7 @@ class NodeFailureIT {
             awaitOutOfRotation("node-3");
             load.runFor(Duration.ofSeconds(3));
             long responses503 = faultyResponses("node-3");
-            String health = control.node("node-3").path("health").asString();
+            String health = control.nodeStatus("node-3").path("health").asString();
             LoadReport report = load.stop();
             System.out.println("node returning 503: ejected after " + responses503 + " such responses; " + report);
             assertThat(responses503).isBetween(5L, 5 + maxInFlight());

@@ -72,7 +72,7 @@ class ObserverLossIT {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     for (String node : SampleNodes.names()) {
-                        if (!control.node(node).path("health").asString().equals(status)) {
+                        if (!control.nodeStatus(node).path("health").asString().equals(status)) {
                             return false;
                         }
                     }

@@ -49,7 +49,7 @@ class QuickstartFailoverIT {
 
             await("node-1 is unhealthy")
                     .atMost(TIMEOUT)
-                    .until(() -> control.get("/api/v1/nodes/node-1")
+                    .until(() -> control.nodeStatus("node-1")
                             .path("health")
                             .asString()
                             .equals("UNHEALTHY"));

@@ -58,7 +58,7 @@ class QuickstartLifecycleIT {
             assertThat(second.token()).isEqualTo(token);
             assertThat(second.control()
                             .get("/api/v1/regions/elsewhere")
-                            .path("zones")
+                            .requiredAt("/spec/zones")
                             .path(0)
                             .asString())
                     .isEqualTo("z");
@@ -138,12 +138,15 @@ class QuickstartLifecycleIT {
         assertThat(holdfast.run("apply -f examples -f examples/templates"))
                 .contains("region/remote unchanged", "cluster/orders created", "application/shop created");
         assertThat(holdfast.run("diff -f examples -f examples/templates")).isEmpty();
+        for (String kind : List.of("host", "application", "safety-rule")) {
+            holdfast.assertOutputAppliesUnchanged(kind);
+        }
     }
 
     /** Requires the example cluster {@code orders}, which has no servers. */
     private static void handleAlert(RunningQuickstart quickstart) throws Exception {
         HoldfastCommand holdfast = new HoldfastCommand(quickstart);
-        holdfast.run("apply -f -", "{kind: AlertRule, id: CLUSTER_DOWN, pendingPeriod: 0s}", 0);
+        holdfast.run("apply -f -", "{kind: AlertRule, id: CLUSTER_DOWN, spec: {pendingPeriod: 0s}}", 0);
         String alerts = "/api/v1/alerts?cluster=orders&rule=CLUSTER_DOWN";
         String id = await("the cluster without servers raises an alert")
                 .atMost(Duration.ofMinutes(1))

@@ -94,10 +94,10 @@ class RegionalDeploymentIT {
 
     private List<String> servingRegions() throws IOException, InterruptedException {
         return control.get("/api/v1/clusters/sample")
-                .path("nodes")
+                .requiredAt("/status/nodes")
                 .valueStream()
-                .filter(node -> node.path("takesTraffic").asBoolean())
-                .map(node -> node.path("region").asString())
+                .filter(node -> node.requiredAt("/status/takesTraffic").asBoolean())
+                .map(node -> node.requiredAt("/spec/region").asString())
                 .sorted()
                 .toList();
     }

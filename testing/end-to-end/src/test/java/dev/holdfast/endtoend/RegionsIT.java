@@ -70,11 +70,11 @@ class RegionsIT {
 
     private Set<String> regionsServingAfter(LoadReport report, Instant from) throws Exception {
         Map<String, String> regions = control.get("/api/v1/clusters/sample")
-                .path("nodes")
+                .requiredAt("/status/nodes")
                 .valueStream()
                 .collect(Collectors.toMap(
                         node -> node.path("id").asString(),
-                        node -> node.path("region").asString()));
+                        node -> node.requiredAt("/spec/region").asString()));
         return report.outcomes().stream()
                 .filter(outcome -> outcome.scheduledAt().isAfter(from))
                 .map(outcome -> regions.getOrDefault(outcome.servedBy(), outcome.servedBy()))

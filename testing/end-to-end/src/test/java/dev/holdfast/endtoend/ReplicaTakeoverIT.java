@@ -71,7 +71,10 @@ class ReplicaTakeoverIT {
         await("the node is healthy and not yet synchronized")
                 .atMost(TIMEOUT)
                 .until(() -> phase("joining-1").equals("SYNCHRONIZING")
-                        && control.node("joining-1").path("health").asString().equals("HEALTHY"));
+                        && control.nodeStatus("joining-1")
+                                .path("health")
+                                .asString()
+                                .equals("HEALTHY"));
         String frozen = freezeLeaseHolder("synchronization", Services.REGION);
         suite.markNodesSynchronized();
         await("the other replica detects that the node is synchronized")
@@ -83,7 +86,7 @@ class ReplicaTakeoverIT {
     }
 
     private String phase(String node) throws IOException, InterruptedException {
-        return control.node(node).path("phase").asString();
+        return control.nodeStatus(node).path("phase").asString();
     }
 
     /** Freezes the lease holder and waits until another replica takes over. Returns the name of the frozen process. */

@@ -141,7 +141,7 @@ class SecretsIT {
         created.push(path);
         JsonNode stored = send("PUT", path, document, 200);
         if (document.contains(MARK)) {
-            JsonNode resent = send("PUT", path, stored.path("declaration").toString(), 200);
+            JsonNode resent = send("PUT", path, stored.required("spec").toString(), 200);
             assertThat(resent.path("version")).as(path).isEqualTo(stored.path("version"));
         }
     }

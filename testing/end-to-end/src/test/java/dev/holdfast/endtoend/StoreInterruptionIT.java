@@ -75,7 +75,7 @@ class StoreInterruptionIT {
 
             assertThat(writer.get()).isNotEmpty();
             for (String region : writer.get()) {
-                assertThat(repeat(() -> control.get(region)).path("zones")).hasSize(1);
+                assertThat(repeat(() -> control.get(region)).at("/spec/zones")).hasSize(1);
             }
             assertThat(repeat(() -> backupLabels(control))).containsAll(backups);
             assertThat(control.eventsAfter(before, ".*_DELETED|.*_WITHDRAWN|CLUSTER_BOOTSTRAPPED|OPERATION_FAILED"))
@@ -120,7 +120,7 @@ class StoreInterruptionIT {
                 .until(() -> repeat(() -> control.get(path)), current -> current.hasNonNull("endedAt"));
 
         assertThat(ended.path("state").asString()).as("%s", ended).isEqualTo("SUCCEEDED");
-        assertThat(repeat(() -> control.node("node-1")).path("adminState").asString())
+        assertThat(repeat(() -> control.nodeStatus("node-1")).path("adminState").asString())
                 .isEqualTo(expected);
     }
 

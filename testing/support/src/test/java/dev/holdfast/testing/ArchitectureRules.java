@@ -15,7 +15,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Instant;
@@ -24,9 +29,12 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
@@ -150,6 +158,40 @@ public final class ArchitectureRules {
                 .orShould()
                 .callMethod(InetAddress.class, "getAllByName", String.class)
                 .because("decision logic is pure: every input, including the current time, is passed as an argument");
+    }
+
+    /**
+     * Requires that no class named {@code …View} contains, at any depth, one of these classes or a record nested in one.
+     * Enums can be shared, because they are vocabulary and not state.
+     */
+    public static ArchRule viewsDoNotExpose(Class<?>... controllerState) {
+        Set<String> hidden = Stream.of(controllerState).map(Class::getName).collect(Collectors.toSet());
+        return classes()
+                .that()
+                .haveSimpleNameEndingWith("View")
+                .and()
+                .areRecords()
+                .should(new ArchCondition<>("not expose the state of a controller") {
+                    @Override
+                    public void check(JavaClass view, ConditionEvents events) {
+                        Set<Class<?>> contained = new HashSet<>();
+                        collectRecords(view.reflect(), contained);
+                        contained.stream()
+                                .filter(type ->
+                                        hidden.contains(type.getNestHost().getName()))
+                                .forEach(type -> events.add(SimpleConditionEvent.violated(
+                                        view, view.getName() + " exposes " + type.getName())));
+                    }
+                });
+    }
+
+    private static void collectRecords(Type type, Set<Class<?>> found) {
+        if (type instanceof ParameterizedType generic) {
+            collectRecords(generic.getRawType(), found);
+            Stream.of(generic.getActualTypeArguments()).forEach(argument -> collectRecords(argument, found));
+        } else if (type instanceof Class<?> record && record.isRecord() && found.add(record)) {
+            Stream.of(record.getRecordComponents()).forEach(field -> collectRecords(field.getGenericType(), found));
+        }
     }
 
     private static boolean isNondeterministic(JavaMethodCall call) {

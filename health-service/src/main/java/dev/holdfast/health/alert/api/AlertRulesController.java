@@ -1,16 +1,17 @@
 package dev.holdfast.health.alert.api;
 
+import dev.holdfast.api.Condition;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.health.alert.decision.AlertRule;
 import dev.holdfast.health.alert.decision.AlertState;
 import dev.holdfast.health.alert.state.AlertEvent;
 import dev.holdfast.health.alert.state.AlertResources;
 import dev.holdfast.health.alert.state.AlertSettings;
 import dev.holdfast.model.alert.AlertType;
-import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
@@ -22,11 +23,13 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
-import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,28 +44,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(path = "/api/v1/alert-rules", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Alerts")
 class AlertRulesController {
-
-    /**
-     * A rule with its effective settings.
-     *
-     * @param id rule ID
-     * @param description condition that the rule detects
-     * @param enabled whether the rule fires
-     * @param severity severity of new alerts
-     * @param pendingPeriod how long the condition must hold before the alert fires
-     * @param threshold threshold in {@code unit}. Absent if the rule has none.
-     * @param unit unit of the threshold. {@code DAYS_LEFT} fires below the threshold, and the others at or above it.
-     * @param runbookUrl link to the rule's runbook
-     */
-    record AlertRuleView(
-            AlertType id,
-            String description,
-            boolean enabled,
-            Severity severity,
-            Duration pendingPeriod,
-            Optional<Long> threshold,
-            Optional<AlertType.Unit> unit,
-            String runbookUrl) {}
 
     private final ClusterStateStore store;
     private final WriteExecutor writes;
@@ -84,15 +65,18 @@ class AlertRulesController {
         return new Page<>(
                 Arrays.stream(AlertType.values())
                         .map(state::rule)
-                        .map(this::toView)
+                        .map(rule -> toView(rule, state.firing()))
                         .toList(),
                 Optional.empty());
     }
 
     @GetMapping("/{id}")
     @Operation(operationId = "getAlertRule", summary = "Get an alert rule")
-    ResponseEntity<AlertRuleView> get(@PathVariable AlertType id) {
-        return toResponse(store.read(view -> read(view, id)));
+    AlertRuleView get(@PathVariable AlertType id, HttpServletResponse response) {
+        AlertRuleView rule = store.read(view -> toView(read(view, id), view.resources(AlertResources.FIRING)));
+        // Never 304 Not Modified, because the status changes independently of the version.
+        response.setHeader(HttpHeaders.ETAG, VersionTag.of(rule.version()));
+        return rule;
     }
 
     @PutMapping(
@@ -126,7 +110,7 @@ class AlertRulesController {
                     body.threshold().orElse(id.defaultThreshold()),
                     existing.version());
             if (rule.equals(existing)) {
-                return toResponse(existing);
+                return toResponse(change, existing);
             }
             change.record(
                     JournalEntry.of(AlertEvent.ALERT_RULE_CHANGED, caller, caller + " changed alert rule " + id + ".")
@@ -136,7 +120,7 @@ class AlertRulesController {
                                     "severity", rule.severity().name(),
                                     "pendingSeconds", rule.pendingPeriod().toSeconds(),
                                     "threshold", rule.threshold())));
-            return toResponse(change.put(AlertResources.RULE, rule));
+            return toResponse(change, change.put(AlertResources.RULE, rule));
         });
     }
 
@@ -157,20 +141,27 @@ class AlertRulesController {
         return view.resource(AlertResources.RULE, id).orElseGet(() -> AlertRule.defaultOf(id));
     }
 
-    private ResponseEntity<AlertRuleView> toResponse(AlertRule rule) {
-        return ResponseEntity.ok().eTag(VersionTag.of(rule.version())).body(toView(rule));
+    private ResponseEntity<AlertRuleView> toResponse(StateView view, AlertRule rule) {
+        return ResponseEntity.ok()
+                .eTag(VersionTag.of(rule.version()))
+                .body(toView(rule, view.resources(AlertResources.FIRING)));
     }
 
-    private AlertRuleView toView(AlertRule rule) {
-        Optional<AlertType.Unit> unit = Optional.of(rule.id().unit()).filter(found -> found != AlertType.Unit.NONE);
+    private AlertRuleView toView(AlertRule rule, List<Alert> alerts) {
+        AlertType id = rule.id();
+        Optional<AlertType.Unit> unit = Optional.of(id.unit()).filter(found -> found != AlertType.Unit.NONE);
+        long count = alerts.stream().filter(alert -> alert.rule() == id).count();
+        Condition firing = count > 0
+                ? new Condition("FIRING", Condition.Status.TRUE, "ALERTS_FIRING", "Firing alerts: " + count + ".")
+                : new Condition("FIRING", Condition.Status.FALSE, "NO_ALERTS", "No alert is firing.");
         return new AlertRuleView(
-                rule.id(),
-                rule.id().description(),
-                rule.enabled(),
-                rule.severity(),
-                rule.pendingPeriod(),
-                unit.map(_ -> rule.threshold()),
-                unit,
-                settings.runbookUrl(rule.id()));
+                id,
+                rule.version(),
+                new AlertRuleSpec(
+                        Optional.of(rule.enabled()),
+                        Optional.of(rule.severity()),
+                        Optional.of(rule.pendingPeriod()),
+                        unit.map(_ -> rule.threshold())),
+                new AlertRuleStatus(List.of(firing), id.description(), unit, settings.runbookUrl(id)));
     }
 }

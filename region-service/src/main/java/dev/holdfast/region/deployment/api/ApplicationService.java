@@ -20,7 +20,6 @@ import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
-import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.Scaling;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
@@ -54,12 +53,9 @@ final class ApplicationService {
     static ApplicationView toView(StateView view, Application application) {
         return new ApplicationView(
                 application.cluster(),
+                application.version(),
                 application.settings().withMaskedSecrets(),
-                application.paused(),
-                Workloads.latestDeployment(view, application.cluster()).map(Deployment::id),
-                Workloads.instancesOf(view, application.cluster()),
-                Workloads.podSetsOf(view, application.cluster()),
-                application.version());
+                ApplicationStatus.of(view, application));
     }
 
     /** Creates or replaces an application. Stopping all instances in a region must be confirmed. */

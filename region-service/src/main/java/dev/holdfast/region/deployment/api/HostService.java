@@ -1,5 +1,6 @@
 package dev.holdfast.region.deployment.api;
 
+import dev.holdfast.api.Condition;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.deployment.HostId;
@@ -8,6 +9,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -18,6 +20,8 @@ import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.status.CurrentHealth;
+import dev.holdfast.region.status.TopologyStatus;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import java.util.List;
@@ -36,17 +40,22 @@ final class HostService {
         this.documents = documents;
     }
 
-    static List<HostView> listViews(StateView view) {
+    static List<HostView> toViews(StateView view, List<Host> hosts) {
         List<Instance> instances = view.resources(RegionResources.INSTANCE);
-        return view.resources(RegionResources.HOST).stream()
-                .map(host -> HostView.of(host, instancesOn(host.id(), instances).size()))
+        return hosts.stream()
+                .map(host -> toView(view, host, instancesOn(host.id(), instances)))
                 .toList();
     }
 
     static HostView readView(StateView view, HostId id) {
-        return HostView.of(
-                require(view, id),
-                instancesOn(id, view.resources(RegionResources.INSTANCE)).size());
+        return toView(view, require(view, id), instancesOn(id, view.resources(RegionResources.INSTANCE)));
+    }
+
+    private static HostView toView(StateView view, Host host, List<Instance> instances) {
+        List<Node> nodes = view.nodes(instances.stream().map(Instance::node).toList());
+        Condition healthy = TopologyStatus.healthy(nodes, CurrentHealth.ofNodes(view, nodes));
+        HostStatus status = new HostStatus(host.version(), List.of(healthy), instances.size());
+        return new HostView(host.id(), host.version(), HostSpec.of(host), status);
     }
 
     private static Host require(StateView view, HostId id) {
@@ -74,7 +83,7 @@ final class HostService {
                 declared.capacity(),
                 existing.map(Host::version).orElse(Revision.NONE));
         Host stored = existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired));
-        return ResourceResponses.createdOrUpdated(existing, HostView.of(stored, instances.size()), stored.version());
+        return ResourceResponses.createdOrUpdated(existing, toView(change, stored, instances), stored.version());
     }
 
     private Host saveAndJournal(StateChange change, Optional<Host> before, Host after) {

@@ -11,8 +11,10 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.deployment.model.Host;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.RegionResources;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -54,8 +56,11 @@ class HostsController {
     Page<HostView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<HostId> after) {
-        return Pagination.page(
-                store.read(HostService::listViews), host -> host.id().value(), after.map(HostId::value), limit);
+        return store.read(view -> {
+            Page<Host> page = Pagination.page(
+                    view.resources(RegionResources.HOST), host -> host.id().value(), after.map(HostId::value), limit);
+            return new Page<>(HostService.toViews(view, page.items()), page.next());
+        });
     }
 
     @GetMapping("/{id}")

@@ -98,11 +98,11 @@ class WorkloadApiTest extends ApiTest {
         assertThat(expectSuccess(put("/api/v1/hosts/box", HOST))).hasStatus(HttpStatus.CREATED);
         assertThat(get("/api/v1/hosts/box"))
                 .bodyJson()
-                .extractingPath("$.address")
+                .extractingPath("$.spec.address")
                 .isEqualTo("10.0.0.9");
         assertThat(get("/api/v1/hosts"))
                 .bodyJson()
-                .extractingPath("$.items[0].instances")
+                .extractingPath("$.items[0].status.instances")
                 .isEqualTo(0);
         expectProblem(put("/api/v1/hosts/other", HOST.replace("eu", "mars")), 422, "validation-failed", "region");
         expectProblem(put("/api/v1/hosts/other", HOST.replace("\"a\"", "\"z\"")), 422, "validation-failed", "zone");
@@ -139,7 +139,7 @@ class WorkloadApiTest extends ApiTest {
 
         assertThat(get(path))
                 .bodyJson()
-                .extractingPath("$.declaration.regions.eu.environment.TOKEN")
+                .extractingPath("$.spec.regions.eu.environment.TOKEN")
                 .isEqualTo("***");
         assertThat(get("/api/v1/journal"))
                 .bodyText()
@@ -188,7 +188,7 @@ class WorkloadApiTest extends ApiTest {
         });
         assertThat(expectSuccess(put("/api/v1/applications/shop", APPLICATION)))
                 .bodyJson()
-                .extractingPath("$.paused")
+                .extractingPath("$.status.paused")
                 .isEqualTo("imported");
 
         expectSuccess(post(path, DEPLOYMENT));
