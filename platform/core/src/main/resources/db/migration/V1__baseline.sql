@@ -1,11 +1,17 @@
 -- The schema of the cluster-state store. IDs sort bytewise (COLLATE "C"), as they do in Java. Values that queries
--- compare, filter or page by are columns; documents that are only read as a whole are jsonb.
+-- compare, filter or page by are columns; documents that are only read as a whole are jsonb. An encrypted
+-- document is a JSON string (ADR 51).
 
 CREATE TABLE revision_counter (
     singleton boolean PRIMARY KEY DEFAULT true CHECK (singleton),
-    value bigint NOT NULL CHECK (value >= 0)
+    value bigint NOT NULL CHECK (value >= 0),
+    encryption_keys text[] NOT NULL DEFAULT '{plaintext}' CHECK (cardinality(encryption_keys) > 0),
+    encryption_epoch bigint NOT NULL DEFAULT 0
 );
 COMMENT ON TABLE revision_counter IS 'The latest revision. Its row lock serializes changes. Written by every service.';
+COMMENT ON COLUMN revision_counter.encryption_keys IS
+    'The fingerprints of the keys that stored values may need. The first is the active key, which encrypts new values.';
+COMMENT ON COLUMN revision_counter.encryption_epoch IS 'Incremented whenever the active key changes.';
 INSERT INTO revision_counter (value) VALUES (0);
 
 CREATE TABLE region (
@@ -99,18 +105,6 @@ COMMENT ON COLUMN opinion.falls IS 'Recent transitions to DOWN, oldest first. Fl
 COMMENT ON COLUMN opinion.failed_for_ms IS
     'How long checks had been failing when the opinion became DOWN; 0 if it is UP or the duration is unknown.';
 CREATE INDEX opinion_observer ON opinion (observer_id);
-
-CREATE TABLE observation (
-    id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-    node_id text COLLATE "C" NOT NULL,
-    observer_id text COLLATE "C" NOT NULL,
-    opinion text NOT NULL CHECK (opinion IN ('UP', 'DOWN')),
-    since timestamptz NOT NULL,
-    evidence jsonb NOT NULL,
-    recorded_at timestamptz NOT NULL
-);
-COMMENT ON TABLE observation IS 'The history of opinions, kept until retention deletes it. Written by health-service.';
-CREATE INDEX observation_recorded_at ON observation (recorded_at);
 
 CREATE TABLE cluster_primary (
     cluster_id text COLLATE "C" PRIMARY KEY REFERENCES cluster ON DELETE CASCADE,
@@ -254,3 +248,20 @@ CREATE TABLE journal_cursor (
 );
 COMMENT ON TABLE journal_cursor IS
     'The last revision that each journal consumer has processed. Written by that consumer.';
+
+-- Logged, so that a report fails whenever other commits do, such as while they wait for a synchronous standby.
+CREATE TABLE replica (
+    id text COLLATE "C" PRIMARY KEY,
+    reported_at timestamptz NOT NULL,
+    encryption_key text NOT NULL DEFAULT 'plaintext',
+    reporting_since timestamptz NOT NULL DEFAULT clock_timestamp()
+) WITH (fillfactor = 50);
+COMMENT ON TABLE replica IS 'When each control service replica last reported. Each writes its own row.';
+COMMENT ON COLUMN replica.encryption_key IS 'The fingerprint of the first key of the replica.';
+COMMENT ON COLUMN replica.reporting_since IS 'Since when the replica has reported without letting its report expire.';
+
+CREATE UNLOGGED TABLE replica_report (
+    replica_id text COLLATE "C" PRIMARY KEY REFERENCES replica ON DELETE CASCADE,
+    document text NOT NULL
+);
+COMMENT ON TABLE replica_report IS 'The latest measurements for alerts. Each replica writes its own row.';

@@ -297,7 +297,7 @@ class DrillTest extends DrPlanTestBase {
     void reportOutlivesOperationAndIsExported() {
         DrillReport report = report(drill(declareSteps("- {id: pause, wait: 1h}"), DrillMode.DRY_RUN));
         clusters.advanceClock(Duration.ofDays(2));
-        store.prune(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1));
+        store.prune(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1));
         runtime()
                 .newController(
                         new ControllerOptions("drill-metrics", 1, Duration.ofDays(1), Duration.ofSeconds(1)),

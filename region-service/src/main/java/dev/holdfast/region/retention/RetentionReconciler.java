@@ -48,8 +48,7 @@ final class RetentionReconciler implements Reconciler<String> {
             started = true;
             return INITIAL_DELAY;
         }
-        long deleted = store.prune(
-                settings.journal(), settings.observations(), settings.idempotencyKeys(), settings.operations());
+        long deleted = store.prune(settings.journal(), settings.idempotencyKeys(), settings.operations());
         log.info("retention deleted {} expired rows", deleted);
         return settings.interval();
     }

@@ -10,7 +10,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param interval how often expired data is pruned
  * @param journal retention of journal events
- * @param observations retention of the opinion history of observers
  * @param idempotencyKeys retention of idempotency keys
  * @param operations retention of finished operations and expired leases
  */
@@ -18,7 +17,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record RetentionSettings(
         @DefaultValue("1h") Duration interval,
         @DefaultValue("30d") Duration journal,
-        @DefaultValue("7d") Duration observations,
         @DefaultValue("24h") Duration idempotencyKeys,
         @DefaultValue("90d") Duration operations) {
 
@@ -29,9 +27,9 @@ public record RetentionSettings(
             throw new IllegalArgumentException(
                     "holdfast.region.retention.interval must be at least 1m (got " + interval + ")");
         }
-        if (!Stream.of(journal, observations, idempotencyKeys, operations).allMatch(Duration::isPositive)) {
-            throw new IllegalArgumentException("holdfast.region.retention.journal, observations, "
-                    + "idempotency-keys and operations must be positive");
+        if (!Stream.of(journal, idempotencyKeys, operations).allMatch(Duration::isPositive)) {
+            throw new IllegalArgumentException(
+                    "holdfast.region.retention.journal, " + "idempotency-keys and operations must be positive");
         }
     }
 }

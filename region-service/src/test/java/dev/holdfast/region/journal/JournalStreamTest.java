@@ -109,7 +109,7 @@ class JournalStreamTest {
         recordEvent(EventType.REGION_DECLARED, "us");
         clock.advance(DAY.multipliedBy(2));
         Revision newest = recordEvent(EventType.REGION_DELETED, "us");
-        store.prune(DAY, DAY, DAY, DAY);
+        store.prune(DAY, DAY, DAY);
         List<String> lines = openStream("?after=" + first, null);
         await().until(() -> lines.contains("event:gap"));
         assertThat(lines).contains("id:" + newest);

@@ -31,23 +31,14 @@ class RetentionReconcilerTest {
     void bindsDocumentedDefaultsAndOverrides() {
         assertThat(settings)
                 .isEqualTo(new RetentionSettings(
-                        Duration.ofHours(1),
-                        Duration.ofDays(30),
-                        Duration.ofDays(7),
-                        Duration.ofHours(24),
-                        Duration.ofDays(90)));
+                        Duration.ofHours(1), Duration.ofDays(30), Duration.ofHours(24), Duration.ofDays(90)));
         assertThat(bind(Map.of(
                         "holdfast.region.retention.interval", "2h",
                         "holdfast.region.retention.journal", "1d",
-                        "holdfast.region.retention.observations", "2d",
                         "holdfast.region.retention.idempotency-keys", "3h",
                         "holdfast.region.retention.operations", "4d")))
                 .isEqualTo(new RetentionSettings(
-                        Duration.ofHours(2),
-                        Duration.ofDays(1),
-                        Duration.ofDays(2),
-                        Duration.ofHours(3),
-                        Duration.ofDays(4)));
+                        Duration.ofHours(2), Duration.ofDays(1), Duration.ofHours(3), Duration.ofDays(4)));
     }
 
     @Test

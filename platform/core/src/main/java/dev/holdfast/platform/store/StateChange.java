@@ -129,7 +129,7 @@ public interface StateChange extends StateView {
     void advanceSchedule(String schedule);
 
     /**
-     * Stores an opinion and appends it to the observation history. It needs no journal event and has no version. The
+     * Stores an opinion. It needs no journal event and has no version. The
      * observer must be registered and the node must exist.
      */
     void put(NodeOpinion opinion);

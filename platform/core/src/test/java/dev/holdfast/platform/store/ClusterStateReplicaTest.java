@@ -245,7 +245,7 @@ class ClusterStateReplicaTest {
             declare("cart", "node-2");
             now = now.plus(Duration.ofHours(2));
             declare("till", "node-3");
-            memoryStore.prune(Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
+            memoryStore.prune(Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
             recording.calls.clear();
         });
 

@@ -379,13 +379,13 @@ abstract class CoordinationContract extends StoreContractBase {
 
         advanceClock(LONG);
         assertThat(leases.acquire("operation-shop", "one", LONG)).isPresent();
-        retention.prune(LONG.multipliedBy(2), LONG.multipliedBy(2), LONG.multipliedBy(2), LONG.multipliedBy(2));
+        retention.prune(LONG.multipliedBy(2), LONG.multipliedBy(2), LONG.multipliedBy(2));
         assertThat(find(view -> view.operation(finished.id()))).isPresent();
         assertThat(eventsAfter(new Revision(newest.value() - 2))).hasSize(2);
 
-        long deleted = retention.prune(LONG.dividedBy(2), LONG.dividedBy(2), LONG.dividedBy(2), LONG.dividedBy(2));
+        long deleted = retention.prune(LONG.dividedBy(2), LONG.dividedBy(2), LONG.dividedBy(2));
 
-        assertThat(deleted).isGreaterThanOrEqualTo(5);
+        assertThat(deleted).isGreaterThanOrEqualTo(4);
         assertThat(leases.acquire("operation-shop", "another", LONG)).isEmpty();
         Lease renewed = leases.acquire("operation-cart", "another", LONG).orElseThrow();
         assertThat(renewed.fencingToken()).isEqualTo(old.fencingToken());

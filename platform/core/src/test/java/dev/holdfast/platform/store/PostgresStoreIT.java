@@ -29,7 +29,7 @@ class PostgresStoreIT extends ClusterStateStoreContract {
     protected StoreComponents resetStore() {
         execute("TRUNCATE region, zone, cluster, cluster_primary, cluster_spares, cache_purge, routing_control,"
                 + " resource, node, node_health,"
-                + " node_heartbeat, observer, observer_isolation, opinion, observation, operation, lease,"
+                + " node_heartbeat, observer, observer_isolation, opinion, operation, lease,"
                 + " operation_schedule,"
                 + " idempotency_key, journal_cursor");
         return new StoreComponents(
@@ -44,7 +44,6 @@ class PostgresStoreIT extends ClusterStateStoreContract {
         execute("UPDATE observer SET heartbeat_at = heartbeat_at" + back);
         execute("UPDATE node_heartbeat SET at = at" + back);
         execute("UPDATE journal SET at = at" + back);
-        execute("UPDATE observation SET recorded_at = recorded_at" + back);
         execute("UPDATE idempotency_key SET at = at" + back);
         execute("UPDATE operation SET ended_at = ended_at" + back);
     }

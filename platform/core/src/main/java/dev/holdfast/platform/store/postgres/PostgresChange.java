@@ -466,19 +466,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public void put(NodeOpinion opinion) {
         boolean known = opinionsOn(opinion.node()).stream()
                 .anyMatch(stored -> stored.observer().equals(opinion.observer()));
-        OpinionRow row = new OpinionRow(opinion);
-        write(known, row);
-        jdbc.sql("""
-                    INSERT INTO observation (node_id, observer_id, opinion, since, evidence, recorded_at)
-                    VALUES (:node, :observer, :opinion, :since, CAST(:evidence AS jsonb), :now)\
-                    """)
-                .param("node", row.key.node())
-                .param("observer", row.key.observer())
-                .param("opinion", row.opinion.name())
-                .param("since", row.since.atOffset(ZoneOffset.UTC))
-                .param("evidence", row.evidence)
-                .param("now", now().atOffset(ZoneOffset.UTC))
-                .update();
+        write(known, new OpinionRow(opinion));
     }
 
     @Override

@@ -25,11 +25,6 @@ final class PostgresRetention implements StoreRetention {
                      WHERE at >= clock_timestamp() - :millis * interval '1 millisecond'))
                 ORDER BY revision LIMIT :batch)""";
 
-    private static final String OBSERVATIONS = """
-            DELETE FROM observation WHERE id IN (
-                SELECT id FROM observation
-                WHERE recorded_at < clock_timestamp() - :millis * interval '1 millisecond' LIMIT :batch)""";
-
     private static final String IDEMPOTENCY_RECORDS = """
             DELETE FROM idempotency_key WHERE (service, key) IN (
                 SELECT service, key FROM idempotency_key
@@ -59,9 +54,8 @@ final class PostgresRetention implements StoreRetention {
     }
 
     @Override
-    public long prune(Duration journal, Duration observations, Duration idempotencyKeys, Duration operations) {
+    public long prune(Duration journal, Duration idempotencyKeys, Duration operations) {
         return delete(JOURNAL, journal)
-                + delete(OBSERVATIONS, observations)
                 + delete(IDEMPOTENCY_RECORDS, idempotencyKeys)
                 + delete(OPERATIONS, operations)
                 + delete(LEASES, operations);

@@ -257,7 +257,7 @@ public final class InMemoryClusterStateStore
     }
 
     @Override
-    public long prune(Duration journal, Duration observations, Duration idempotencyKeys, Duration operations) {
+    public long prune(Duration journal, Duration idempotencyKeys, Duration operations) {
         return ifAvailable(() -> {
             Tables copy = committed.copy();
             long before = rows(copy);
@@ -266,7 +266,6 @@ public final class InMemoryClusterStateStore
                     && copy.journal.firstEntry().getValue().at().isBefore(now.minus(journal))) {
                 copy.journal.pollFirstEntry();
             }
-            copy.observations.removeIf(observation -> observation.recordedAt().isBefore(now.minus(observations)));
             copy.idempotencyRecords.values().removeIf(stored -> stored.at().isBefore(now.minus(idempotencyKeys)));
             copy.operations
                     .values()
@@ -283,7 +282,6 @@ public final class InMemoryClusterStateStore
 
     private static long rows(Tables tables) {
         return (long) tables.journal.size()
-                + tables.observations.size()
                 + tables.idempotencyRecords.size()
                 + tables.operations.size()
                 + tables.leases.size();

@@ -349,7 +349,6 @@ final class MemoryChange extends MemoryView implements StateChange {
                 opinion.falls(),
                 opinion.failedFor());
         tables().opinions.put(new Tables.OpinionKey(stored.node(), stored.observer()), stored);
-        tables().observations.add(new Tables.Observation(stored, now()));
     }
 
     @Override

@@ -23,10 +23,8 @@ import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -49,7 +47,6 @@ final class Tables {
     final NavigableMap<ObserverId, Observer> observers = new TreeMap<>();
     final Map<NodeId, Instant> heartbeats = new HashMap<>();
     final NavigableMap<OpinionKey, NodeOpinion> opinions = new TreeMap<>();
-    final List<Observation> observations = new ArrayList<>();
     final NavigableMap<Revision, JournalEvent> journal = new TreeMap<>();
     final Map<OperationId, Operation> operations = new HashMap<>();
     final Map<String, Instant> schedules = new HashMap<>();
@@ -76,8 +73,6 @@ final class Tables {
             Optional<ResourceType.Id> parent,
             Revision version) {}
 
-    record Observation(NodeOpinion opinion, Instant recordedAt) {}
-
     record IdempotencyKey(String service, String key) {}
 
     Tables copy() {
@@ -96,7 +91,6 @@ final class Tables {
         copy.observers.putAll(observers);
         copy.heartbeats.putAll(heartbeats);
         copy.opinions.putAll(opinions);
-        copy.observations.addAll(observations);
         copy.journal.putAll(journal);
         copy.operations.putAll(operations);
         copy.schedules.putAll(schedules);
