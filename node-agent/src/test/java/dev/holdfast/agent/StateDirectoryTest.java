@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 
 class StateDirectoryTest {
@@ -58,22 +56,22 @@ class StateDirectoryTest {
         assertThat(directory.resolve("format")).hasContent("1");
     }
 
-    @ParameterizedTest
-    @CsvSource({"agent-record.json, no format file", "parameters.json, no format file", "format, format 2"})
-    void rejectsIncompatibleState(String file, String found) throws IOException {
-        Files.writeString(directory.resolve(file), "2");
+    @Test
+    void rejectsAnotherFormat() throws IOException {
+        Files.writeString(directory.resolve("format"), "2");
 
         assertThatThrownBy(() -> StateDirectory.initialize(directory))
-                .hasMessageContainingAll(found, "move the directory aside");
+                .hasMessageContainingAll("found 2", "move the directory aside");
 
-        assertThat(contents()).containsExactly(directory.resolve(file));
-        assertThat(directory.resolve(file)).hasContent("2");
+        assertThat(contents()).containsExactly(directory.resolve("format"));
+        assertThat(directory.resolve("format")).hasContent("2");
     }
 
     @Test
-    void hostAgentDoesNotStartOrDeleteInstancesOfEarlierVersion() throws IOException {
+    void hostAgentDoesNotStartOrDeleteInstancesOfAnotherFormat() throws IOException {
         Files.writeString(
                 Files.createDirectories(directory.resolve("instances/shop-1")).resolve("order.json"), "{}");
+        Files.writeString(directory.resolve("format"), "2");
         List<Path> before = contents();
 
         assertThatThrownBy(() -> startAgent("host=box")).rootCause().hasMessageContaining("incompatible version");
@@ -82,8 +80,9 @@ class StateDirectoryTest {
     }
 
     @Test
-    void postgresAgentDoesNotStartWithRecordOfEarlierVersion() throws IOException {
+    void postgresAgentDoesNotStartWithRecordOfAnotherFormat() throws IOException {
         Files.writeString(directory.resolve("agent-record.json"), "{}");
+        Files.writeString(directory.resolve("format"), "2");
         List<Path> before = contents();
 
         assertThatThrownBy(() -> startAgent(

@@ -372,7 +372,7 @@ public final class AgentStatusPoller implements AutoCloseable {
             Optional<RestClientException> error =
                     failure.get().filter(_ -> closed.getCount() > 0 && !wasIdleRecently());
             if (error.isPresent() && error.get() instanceof RestClientResponseException) {
-                // An older agent has no stream. If anything else is wrong, the next poll fails too.
+                // The agent refused the stream. If more than that is wrong, the next poll fails too.
                 streamAfter = now + AgentStreamApi.MAX_DURATION.toNanos();
             } else if (error.isPresent()) {
                 recordFailure(silent ? "its report stream is silent" : CallFailures.describe(error.get()));

@@ -3,17 +3,12 @@ package dev.holdfast.agent.disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Guards the state directory against use by an agent that would misread its files. */
 public final class StateDirectory {
 
     /** Increment this when the previous agent's files cannot be read without loss. */
     private static final String FORMAT = "1";
-
-    /** The state that agents wrote before the format was recorded. */
-    private static final List<String> UNVERSIONED_STATE =
-            List.of("agent-record.json", "parameters.json", "diverged-tail.json", "instances");
 
     private StateDirectory() {}
 
@@ -28,10 +23,8 @@ public final class StateDirectory {
         if (Files.exists(marker)) {
             String found = Files.readString(marker).strip();
             if (!found.equals(FORMAT)) {
-                throw incompatible(directory, "format " + found);
+                throw incompatible(directory, found);
             }
-        } else if (UNVERSIONED_STATE.stream().map(directory::resolve).anyMatch(Files::exists)) {
-            throw incompatible(directory, "no format file");
         } else {
             Files.createDirectories(directory);
             DurableFile.write(marker, FORMAT + "\n");

@@ -197,8 +197,6 @@ public final class DataDirectory {
     }
 
     private void writePasswordFile(String desired) throws IOException {
-        // Earlier versions used this name, which base backups include.
-        Files.deleteIfExists(path.resolve("holdfast.pgpass"));
         Path file = path.resolve(ManagedSettings.PASSWORD_FILE);
         if (!Files.exists(file) || !Files.readString(file).equals(desired)) {
             DurableFile.write(file, desired);

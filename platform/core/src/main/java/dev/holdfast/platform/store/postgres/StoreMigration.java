@@ -2,7 +2,6 @@ package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
@@ -16,22 +15,12 @@ import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 /**
  * Migrates the store's schema at startup or, if the store is unreachable, as soon as it becomes reachable. Until then,
  * the service runs without a store and is not ready. Any other migration failure at startup is fatal.
- *
- * <p>A store that predates the baseline schema is rejected without being modified.
  */
 final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(StoreMigration.class);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-
-    /** The first migration of the schema that preceded {@code V1__baseline.sql}. */
-    private static final String PRE_BASELINE_SCRIPT = "V1__cluster_state.sql";
-
-    private static final String PRE_BASELINE_MESSAGE = "the cluster-state store was created by an earlier version of"
-            + " Holdfast (migration " + PRE_BASELINE_SCRIPT + ") and cannot be upgraded; it has not been modified."
-            + " Set spring.datasource.url to an empty database and declare the topology again, or keep running the"
-            + " earlier version";
 
     private final ThreadFactory threads;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -49,7 +38,7 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
     @Override
     public void migrate(Flyway flyway) {
         try {
-            checkAndMigrate(flyway);
+            flyway.migrate();
         } catch (RuntimeException e) {
             if (!(StoreExceptionTranslator.translate(e) instanceof StoreUnavailableException)) {
                 throw e;
@@ -65,21 +54,11 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
         closed.countDown();
     }
 
-    private void checkAndMigrate(Flyway flyway) {
-        // Stored documents use other field names there, so reading them would silently drop data.
-        if (Arrays.stream(flyway.info().applied())
-                .anyMatch(applied -> PRE_BASELINE_SCRIPT.equals(applied.getScript()))) {
-            pendingReason = PRE_BASELINE_MESSAGE;
-            throw new IllegalStateException(PRE_BASELINE_MESSAGE);
-        }
-        flyway.migrate();
-    }
-
     private void retryUntilMigrated(Flyway flyway) {
         String lastLoggedReason = "";
         while (!awaitClose()) {
             try {
-                checkAndMigrate(flyway);
+                flyway.migrate();
                 pendingReason = null;
                 log.info("the schema of the cluster-state store is up to date");
                 return;
