@@ -61,7 +61,6 @@
     <uplot.version>1.6.30</uplot.version>
 
     <archunit.version>1.5.0</archunit.version>
-    <jmh.version>1.37</jmh.version>
     <jqwik.version>1.10.1</jqwik.version>
     <grpc-java.version>1.85.1</grpc-java.version>
     <embedded-redis.version>1.4.3</embedded-redis.version>
@@ -224,11 +223,6 @@
         <artifactId>embedded-redis</artifactId>
         <version>${embedded-redis.version}</version>
         <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

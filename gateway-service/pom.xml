@@ -186,30 +186,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- A plain jar for the benchmarks, because a repackaged Spring Boot jar cannot be a dependency. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>choice</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>choice</classifier>
-              <includes>
-                <include>dev/holdfast/gateway/activity/Node*.class</include>
-                <include>dev/holdfast/gateway/balancing/**</include>
-                <include>dev/holdfast/gateway/ejection/**</include>
-                <include>dev/holdfast/gateway/feed/**</include>
-                <include>dev/holdfast/gateway/routing/**</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

@@ -9,18 +9,13 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.routing.ControlState;
-import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Writes the cluster state in place of the services that are not running. */
 public record ClusterStateWriter(ClusterStateStore store) {
@@ -58,29 +53,6 @@ public record ClusterStateWriter(ClusterStateStore store) {
                 return batch.stream().map(change::put).toList();
             });
         }
-    }
-
-    /** Sets the region's routing control and returns after the commit. */
-    public void setRoutingControl(ControlState state) {
-        RoutingControlId control = RoutingControlId.of(REGION);
-        store.change(change -> {
-            change.record(event(EventType.ROUTING_CONTROL_CHANGED).about(REGION));
-            Revision before = change.routingControls().stream()
-                    .filter(known -> known.id().equals(control))
-                    .map(RoutingControl::version)
-                    .findFirst()
-                    .orElse(Revision.NONE);
-            return change.put(new RoutingControl(control, state, change.now(), ACTOR, Optional.empty(), before));
-        });
-    }
-
-    /** Redeclares the node with the given update. */
-    public void updateNode(NodeId node, UnaryOperator<Node> update) {
-        store.change(change -> {
-            Node before = change.node(node).orElseThrow();
-            change.record(event(EventType.NODE_DECLARED).about(before.cluster(), node));
-            return change.put(update.apply(before));
-        });
     }
 
     /** Stores a health verdict for the node. */

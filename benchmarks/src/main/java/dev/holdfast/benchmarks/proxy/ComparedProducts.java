@@ -38,10 +38,6 @@ public final class ComparedProducts {
                 "Spring Cloud Gateway " + springCloudGatewayVersion());
     }
 
-    public static String blackboxExporterVersion() throws IOException, InterruptedException {
-        return ExternalPrograms.version("blackbox exporter", ProxyProcess.BLACKBOX.toString(), "--version");
-    }
-
     private static String springCloudGatewayVersion() throws IOException {
         try (ZipFile jar = new ZipFile(ProxyProcess.springCloudGatewayJar().toFile());
                 Stream<? extends ZipEntry> entries = jar.stream()) {

@@ -55,16 +55,6 @@ public record ProxyProcess(String name, String url, Process process) implements 
         return ExternalPrograms.missingPrerequisite("haproxy nginx-light", HAPROXY, NGINX);
     }
 
-    /** Describes what must be installed for {@link #backendServers}. */
-    public static Optional<String> missingNginx() {
-        return ExternalPrograms.missingPrerequisite("nginx-light", NGINX);
-    }
-
-    /** Describes what must be installed for {@link #blackboxExporter}. */
-    public static Optional<String> missingBlackboxExporter() {
-        return ExternalPrograms.missingPrerequisite("prometheus-blackbox-exporter", BLACKBOX);
-    }
-
     /** Starts the Prometheus blackbox exporter, which probes the target named in each request. */
     public static ProxyProcess blackboxExporter(Path directory) throws IOException {
         int port = FreePort.find();
