@@ -1,6 +1,6 @@
 package dev.holdfast.health.alert;
 
-import dev.holdfast.health.alert.delivery.AlertDelivery;
+import dev.holdfast.health.alert.delivery.AlertSubscriber;
 import dev.holdfast.health.alert.delivery.Receivers;
 import dev.holdfast.health.alert.delivery.StoreOutageDelivery;
 import dev.holdfast.health.alert.state.AlertSettings;
@@ -43,7 +43,8 @@ class AlertConfiguration {
 
     @Bean
     Controller<String> alertDeliveryController(ReconcilerRuntime runtime, Receivers receivers) {
-        return runtime.newController(options("alert-delivery"), new AlertDelivery(runtime.store(), receivers));
+        return runtime.newController(
+                options("alert-delivery"), AlertSubscriber.newDelivery(runtime.store(), receivers));
     }
 
     @Bean

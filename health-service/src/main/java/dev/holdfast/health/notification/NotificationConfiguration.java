@@ -2,6 +2,7 @@ package dev.holdfast.health.notification;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -18,6 +19,8 @@ class NotificationConfiguration {
     /** How long notifications are delayed after the replica that holds a lease crashes. */
     private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
     @Bean
     WebhookSender webhookSender(NotificationSettings settings) {
         HttpClient http = HttpClient.newBuilder()
@@ -30,8 +33,8 @@ class NotificationConfiguration {
     @Bean
     Controller<?> notificationController(
             NotificationSettings settings, ReconcilerRuntime runtime, WebhookSender sender) {
-        List<WebhookDelivery> deliveries = settings.webhooks().stream()
-                .map(webhook -> new WebhookDelivery(
+        List<JournalSubscriber> subscribers = settings.webhooks().stream()
+                .map(webhook -> new JournalSubscriber(
                         webhook,
                         runtime.store(),
                         sender,
@@ -39,6 +42,15 @@ class NotificationConfiguration {
                         runtime.nanoClock(),
                         runtime.meters()))
                 .toList();
-        return NotificationReconciler.newController(runtime, deliveries, LEASE_DURATION);
+        return newController(runtime, subscribers, LEASE_DURATION);
+    }
+
+    /** Each webhook has its own worker, so an unresponsive receiver does not block the others. */
+    static Controller<String> newController(
+            ReconcilerRuntime runtime, List<JournalSubscriber> subscribers, Duration leaseDuration) {
+        return runtime.newController(
+                new ControllerOptions(
+                        "notifications", Math.max(1, subscribers.size()), leaseDuration, leaseDuration.dividedBy(4)),
+                new CursorDelivery(runtime.store(), subscribers, POLL_INTERVAL));
     }
 }

@@ -99,9 +99,9 @@ public record NotificationSettings(
             regions = Set.copyOf(regions);
         }
 
-        /** Returns the name of this receiver's journal cursor. It is a hash, because the URL may be secret. */
+        /** Returns the name of this receiver's cursor and lease. It is a hash, because the URL may be secret. */
         String consumerId() {
-            return "webhook-" + Digest.of(url.toString(), 8);
+            return "notifications-" + Digest.of(url.toString(), 8);
         }
 
         /** Returns the URL for logs and metrics, without the credentials, path and query, which may be secret. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.alert.decision.AlertState;
-import dev.holdfast.health.alert.delivery.AlertDelivery;
+import dev.holdfast.health.alert.delivery.AlertSubscriber;
 import dev.holdfast.health.alert.delivery.Receivers;
 import dev.holdfast.health.alert.delivery.StoreOutageDelivery;
 import dev.holdfast.health.alert.state.AlertResources;
@@ -190,7 +190,8 @@ class AlertDeliveryTest {
     }
 
     private Controller<String> startDelivery(ReceiverType type, Severity minSeverity) {
-        return world.addController("alert-delivery", new AlertDelivery(world.store, receivers(type, minSeverity)));
+        return world.addController(
+                "alert-delivery", AlertSubscriber.newDelivery(world.store, receivers(type, minSeverity)));
     }
 
     private Receivers receivers(ReceiverType type, Severity minSeverity) {

@@ -46,7 +46,7 @@ class NotificationReplicasIT {
     private static final Duration LEASE_DURATION = Duration.ofSeconds(3);
 
     private final List<Long> received = new CopyOnWriteArrayList<>();
-    private final List<Controller<Webhook>> replicas = new ArrayList<>();
+    private final List<Controller<String>> replicas = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private PostgresStoreFixture postgres;
     private HttpServer receiver;
@@ -166,7 +166,7 @@ class NotificationReplicasIT {
 
     @Test
     void secondReplicaTakesOverWhenFirstStops() {
-        Controller<Webhook> first = startReplica("health-1", postgres.leases());
+        Controller<String> first = startReplica("health-1", postgres.leases());
         awaitAllDelivered();
         List<Long> sent = new ArrayList<>(recordEvents(10));
         awaitAllDelivered();
@@ -177,13 +177,13 @@ class NotificationReplicasIT {
         assertThat(received).isEqualTo(sent);
     }
 
-    private Controller<Webhook> startReplica(String holder, Leases leases) {
+    private Controller<String> startReplica(String holder, Leases leases) {
         ClusterStateStore store = postgres.store();
         WebhookSender sender =
                 new WebhookSender(HttpClient.newHttpClient(), HoldfastJson.jsonMapper(), Duration.ofSeconds(1));
-        WebhookDelivery delivery = new WebhookDelivery(
+        JournalSubscriber delivery = new JournalSubscriber(
                 webhook, store, sender, Duration.ofHours(1), System::nanoTime, new SimpleMeterRegistry());
-        Controller<Webhook> replica = NotificationReconciler.newController(
+        Controller<String> replica = NotificationConfiguration.newController(
                 new ReconcilerRuntime(store, leases, holder, System::nanoTime, new SimpleMeterRegistry()),
                 List.of(delivery),
                 LEASE_DURATION);

@@ -108,7 +108,7 @@ class WebhookDeliveryTest {
     @Test
     void startsAtLatestEventAndDeliversSignedEventsInOrder() throws Exception {
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "before registration");
-        WebhookDelivery delivery = delivery(webhook);
+        CursorDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         assertThat(deliverPending(delivery, lease)).isEmpty();
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
@@ -126,7 +126,7 @@ class WebhookDeliveryTest {
 
     @Test
     void deliversFirstEventOfEmptyJournal() throws Exception {
-        WebhookDelivery delivery = delivery(webhook);
+        CursorDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "the very first");
@@ -136,7 +136,7 @@ class WebhookDeliveryTest {
 
     @Test
     void retriesWithBackoffAndBlocksLaterEvents() throws Exception {
-        WebhookDelivery delivery = delivery(webhook);
+        CursorDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
@@ -152,7 +152,7 @@ class WebhookDeliveryTest {
 
     @Test
     void dropsEventAfterMaxRetryDurationAndContinues() throws Exception {
-        WebhookDelivery delivery = delivery(webhook);
+        CursorDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
@@ -173,7 +173,7 @@ class WebhookDeliveryTest {
 
     @Test
     void newLeaseHolderResumesAndFormerCannotAdvanceCursor() throws Exception {
-        WebhookDelivery first = delivery(webhook);
+        CursorDelivery first = delivery(webhook);
         Lease firstLease = lease("a");
         deliverPending(first, firstLease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
@@ -185,7 +185,7 @@ class WebhookDeliveryTest {
         assertThatThrownBy(() -> deliverPending(first, firstLease)).isInstanceOf(LeaseLostException.class);
         assertThat(store.<Revision>read(view -> view.cursor(webhook.consumerId())))
                 .isEqualTo(new Revision(1));
-        WebhookDelivery second = delivery(webhook);
+        CursorDelivery second = delivery(webhook);
         deliverPending(second, secondLease);
         assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two", "two");
     }
@@ -193,7 +193,7 @@ class WebhookDeliveryTest {
     @Test
     void doesNotWaitForResponseBody() throws Exception {
         stalls = true;
-        WebhookDelivery delivery = delivery(webhook);
+        CursorDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
@@ -205,7 +205,7 @@ class WebhookDeliveryTest {
     @Test
     void retriesAfterResponseTimeout() throws Exception {
         try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            WebhookDelivery delivery = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMillis(200));
+            CursorDelivery delivery = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMillis(200));
             Lease lease = lease("a");
             deliverPending(delivery, lease);
             recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
@@ -221,7 +221,7 @@ class WebhookDeliveryTest {
                 Optional.empty(),
                 Set.of("OBSERVER_LOST"),
                 Set.of());
-        WebhookDelivery delivery = delivery(withCredentials);
+        CursorDelivery delivery = delivery(withCredentials);
         Lease lease = lease("a");
         deliverPending(delivery, lease);
         recordEvent(EventType.OBSERVER_LOST, "lost");
@@ -234,13 +234,13 @@ class WebhookDeliveryTest {
 
     @Test
     void makesOneAttemptPerCall() throws Exception {
-        WebhookDelivery delivery = delivery(webhook);
+        CursorDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
-        delivery.deliver(lease);
+        deliverOnce(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
 
-        assertThat(delivery.deliver(lease)).contains(Duration.ZERO);
+        assertThat(deliverOnce(delivery, lease)).contains(Duration.ZERO);
 
         assertThat(received).extracting(request -> request.event().message()).containsExactly("one");
     }
@@ -248,10 +248,10 @@ class WebhookDeliveryTest {
     @Test
     void unresponsiveReceiverDoesNotBlockOthers() throws Exception {
         try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            WebhookDelivery stuck = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMinutes(10));
-            Controller<Webhook> controller = NotificationReconciler.newController(
+            JournalSubscriber stuck = subscriber(webhook(unresponsive.getLocalPort()), Duration.ofMinutes(10));
+            Controller<String> controller = NotificationConfiguration.newController(
                     new ReconcilerRuntime(store, store, "health-1", System::nanoTime, meters),
-                    List.of(stuck, delivery(webhook)),
+                    List.of(stuck, subscriber(webhook, Duration.ofSeconds(5))),
                     LEASE_DURATION);
             controller.start();
             try {
@@ -279,7 +279,7 @@ class WebhookDeliveryTest {
                     StoreFixtures.node("eu-1", "shop", "eu", "a"), StoreFixtures.node("us-1", "shop", "us", "a")));
             return declared;
         });
-        WebhookDelivery delivery = delivery(webhook(server.getAddress().getPort(), eu));
+        CursorDelivery delivery = delivery(webhook(server.getAddress().getPort(), eu));
         Lease lease = lease("a");
         deliverPending(delivery, lease);
         for (String node : List.of("us-1", "eu-1", "removed")) {
@@ -302,13 +302,17 @@ class WebhookDeliveryTest {
                 .isEqualTo("5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
     }
 
-    private WebhookDelivery delivery(Webhook to) {
+    private CursorDelivery delivery(Webhook to) {
         return delivery(to, Duration.ofSeconds(5));
     }
 
-    private WebhookDelivery delivery(Webhook to, Duration timeout) {
+    private CursorDelivery delivery(Webhook to, Duration timeout) {
+        return new CursorDelivery(store, List.of(subscriber(to, timeout)), Duration.ofMillis(100));
+    }
+
+    private JournalSubscriber subscriber(Webhook to, Duration timeout) {
         WebhookSender sender = new WebhookSender(HttpClient.newHttpClient(), HoldfastJson.jsonMapper(), timeout);
-        return new WebhookDelivery(
+        return new JournalSubscriber(
                 to, store, sender, Duration.ofHours(1), () -> seconds.get() * 1_000_000_000L, meters);
     }
 
@@ -336,12 +340,21 @@ class WebhookDeliveryTest {
         store.change(change -> change.record(JournalEntry.of(type, "test", message)));
     }
 
+    /** Returns the delay before the next attempt, or empty if all events were delivered. */
+    private static Optional<Duration> deliverOnce(CursorDelivery delivery, Lease lease) throws InterruptedException {
+        Subscriber.Outcome outcome = delivery.deliver(delivery.keys().iterator().next(), lease);
+        if (outcome instanceof Subscriber.Pending(Duration delay)) {
+            return Optional.of(delay);
+        }
+        assertThat(outcome).isInstanceOf(Subscriber.CaughtUp.class);
+        return Optional.empty();
+    }
+
     /** Delivers events until none are left or an attempt fails. */
-    private static Optional<Duration> deliverPending(WebhookDelivery delivery, Lease lease)
-            throws InterruptedException {
+    private static Optional<Duration> deliverPending(CursorDelivery delivery, Lease lease) throws InterruptedException {
         Optional<Duration> delay;
         do {
-            delay = delivery.deliver(lease);
+            delay = deliverOnce(delivery, lease);
         } while (delay.filter(Duration::isZero).isPresent());
         return delay;
     }

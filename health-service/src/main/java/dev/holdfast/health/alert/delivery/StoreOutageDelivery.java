@@ -83,7 +83,7 @@ public final class StoreOutageDelivery implements Reconciler<String> {
         Instant now = receivers.clock().instant();
         Optional<Instant> outage = failingSince.get();
         boolean refresh =
-                Duration.between(outbox.refreshedAt, now).abs().compareTo(AlertDelivery.REFRESH_INTERVAL) >= 0;
+                Duration.between(outbox.refreshedAt, now).abs().compareTo(AlertSubscriber.REFRESH_INTERVAL) >= 0;
         if (outage.isEmpty()) {
             outbox.firing.ifPresent(alert -> outbox.undelivered.add(alert.withResolvedAt(Optional.of(now))));
             outbox.firing = Optional.empty();

@@ -7,7 +7,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.StateChange;
 import io.github.resilience4j.core.IntervalFunction;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,17 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Delivers journal events to one webhook, in order and at least once. The cursor is persisted in the store and advances
- * only under the lease, so another replica can resume from it. Not thread-safe.
- */
-final class WebhookDelivery {
+/** Sends the matching journal events to one webhook. An event is dropped if its delivery fails for too long. */
+final class JournalSubscriber implements Subscriber {
 
-    private static final Logger log = LoggerFactory.getLogger(WebhookDelivery.class);
+    private static final Logger log = LoggerFactory.getLogger(JournalSubscriber.class);
 
     private static final int BATCH_SIZE = 200;
 
@@ -41,21 +37,11 @@ final class WebhookDelivery {
     private final Counter failed;
     private final Counter aborted;
 
-    /** Cached because the store cannot distinguish a cursor at the start of an empty journal from a missing one. */
-    @Nullable
-    private Revision initialCursor;
-
     private Revision failingRevision = Revision.NONE;
     private long failingSince;
     private int failures;
 
-    /** The state of the store when no event was pending. */
-    private Optional<StoreVersion> caughtUpAt = Optional.empty();
-
-    /** Includes the connection count, because a restored store can have the same revision. */
-    private record StoreVersion(long connectionCount, Revision revision) {}
-
-    WebhookDelivery(
+    JournalSubscriber(
             Webhook webhook,
             ClusterStateStore store,
             WebhookSender sender,
@@ -76,55 +62,45 @@ final class WebhookDelivery {
                         "webhook {}: {} is not a built-in event type; check its spelling", webhook.origin(), name));
     }
 
-    Webhook webhook() {
-        return webhook;
+    @Override
+    public String name() {
+        return webhook.consumerId();
     }
 
-    /**
-     * Makes at most one delivery attempt, so that the lease is checked between attempts. Does not query the store if it
-     * is unchanged since all events were delivered.
-     *
-     * @return the delay before the next attempt; zero if more events may be pending, and empty if all were delivered
-     * @throws dev.holdfast.platform.store.LeaseLostException if another replica has acquired the lease
-     */
-    Optional<Duration> deliver(Lease lease) throws InterruptedException {
-        if (caughtUpAt.isPresent() && caughtUpAt.get().equals(latestVersion())) {
-            return Optional.empty();
-        }
-        caughtUpAt = Optional.empty();
-        long connectionCount = store.connectionCount();
-        Revision cursor = loadCursor(lease);
-        Optional<List<JournalEvent>> events = store.read(view -> view.eventsAfter(cursor, BATCH_SIZE));
+    /** A new webhook starts at the latest event. */
+    @Override
+    public Revision register(StateChange change) {
+        Revision latest = change.revision();
+        change.afterCommit(
+                () -> log.info("webhook {}: registered; sending events after revision {}", webhook.origin(), latest));
+        return latest;
+    }
+
+    @Override
+    public Outcome deliver(Cursor cursor) throws InterruptedException {
+        Optional<List<JournalEvent>> events = store.read(view -> view.eventsAfter(cursor.position(), BATCH_SIZE));
         if (events.isEmpty()) {
             Revision latest = store.read(view -> view.revision());
             log.error(
                     "webhook {}: events after revision {} were pruned before delivery; continuing from revision {}",
                     webhook.origin(),
-                    cursor,
+                    cursor.position(),
                     latest);
             aborted.increment();
-            advanceCursor(lease, cursor, latest);
-            return Optional.of(Duration.ZERO);
+            cursor.advance(latest);
+            return new Pending(Duration.ZERO);
         }
-        Revision processed = cursor;
+        Revision processed = cursor.position();
         for (JournalEvent event : events.get()) {
             if (matchesFilter(event.entry())) {
                 Optional<Duration> retry = attemptDelivery(event);
-                advanceCursor(lease, cursor, retry.isPresent() ? processed : event.revision());
-                return Optional.of(retry.orElse(Duration.ZERO));
+                cursor.advance(retry.isPresent() ? processed : event.revision());
+                return new Pending(retry.orElse(Duration.ZERO));
             }
             processed = event.revision();
         }
-        advanceCursor(lease, cursor, processed);
-        if (events.get().size() == BATCH_SIZE) {
-            return Optional.of(Duration.ZERO);
-        }
-        caughtUpAt = Optional.of(new StoreVersion(connectionCount, processed));
-        return Optional.empty();
-    }
-
-    private StoreVersion latestVersion() throws InterruptedException {
-        return new StoreVersion(store.connectionCount(), store.awaitChangeAfter(Revision.NONE, Duration.ZERO));
+        cursor.advance(processed);
+        return events.get().size() == BATCH_SIZE ? new Pending(Duration.ZERO) : new CaughtUp(processed);
     }
 
     /** A node that has since been deleted has no region. */
@@ -137,23 +113,6 @@ final class WebhookDelivery {
                                         .map(Node::region))
                                 .map(webhook.regions()::contains)
                                 .orElse(true));
-    }
-
-    /** Returns the revision to resume from. A new webhook starts at the latest event. */
-    private Revision loadCursor(Lease lease) {
-        Revision stored = store.read(view -> view.cursor(webhook.consumerId()));
-        if (!stored.equals(Revision.NONE)) {
-            return stored;
-        }
-        if (initialCursor == null) {
-            initialCursor = store.change(change -> {
-                change.requireLease(lease);
-                change.advanceCursor(webhook.consumerId(), change.revision());
-                return change.revision();
-            });
-            log.info("webhook {}: registered; sending events after revision {}", webhook.origin(), initialCursor);
-        }
-        return initialCursor;
     }
 
     /** Sends the event. Returns the retry delay, or empty if the event was delivered or dropped. */
@@ -200,17 +159,6 @@ final class WebhookDelivery {
                 failure.get(),
                 delay);
         return Optional.of(delay);
-    }
-
-    private void advanceCursor(Lease lease, Revision from, Revision to) {
-        if (!to.isAfter(from)) {
-            return;
-        }
-        store.change(change -> {
-            change.requireLease(lease);
-            change.advanceCursor(webhook.consumerId(), to);
-            return to;
-        });
     }
 
     private Counter registerCounter(MeterRegistry meters, String result) {

@@ -1,0 +1,157 @@
+package dev.holdfast.health.alert.delivery;
+
+import dev.holdfast.health.alert.decision.Alert;
+import dev.holdfast.health.alert.decision.AlertState;
+import dev.holdfast.health.alert.state.AlertResources;
+import dev.holdfast.health.alert.state.AlertSettings;
+import dev.holdfast.health.notification.CursorDelivery;
+import dev.holdfast.health.notification.Subscriber;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the stored alerts to one receiver. A failed delivery is retried for as long as the alert is stored. */
+public final class AlertSubscriber implements Subscriber {
+
+    static final Duration REFRESH_INTERVAL = Duration.ofSeconds(25);
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /** Keeps a request below the usual body limits, and a chat message readable. */
+    private static final int MAX_BATCH = 20;
+
+    private record Change(Revision revision, Alert alert) {}
+
+    private record Backlog(Revision revision, AlertState state, List<Change> changes) {}
+
+    /** What the receiver was last sent. */
+    private record Delivered(Backlog backlog, Instant at) {}
+
+    private final ClusterStateStore store;
+    private final Receivers receivers;
+    private final String receiverName;
+    private @Nullable AlertSender sender;
+    private Optional<Delivered> delivered = Optional.empty();
+
+    private AlertSubscriber(ClusterStateStore store, Receivers receivers, String receiverName) {
+        this.store = store;
+        this.receivers = receivers;
+        this.receiverName = receiverName;
+    }
+
+    /** Returns the reconciler that delivers alerts to all receivers. */
+    public static CursorDelivery newDelivery(ClusterStateStore store, Receivers receivers) {
+        return new CursorDelivery(
+                store,
+                receivers.names().stream()
+                        .map(name -> new AlertSubscriber(store, receivers, name))
+                        .toList(),
+                POLL_INTERVAL);
+    }
+
+    @Override
+    public String name() {
+        return "alerts-" + receiverName;
+    }
+
+    /** Starts a new receiver at the oldest firing alert, and records that it has no use for earlier resolutions. */
+    @Override
+    public Revision register(StateChange change) {
+        change.advanceCursor(registrationName(), change.revision());
+        return change.resources(AlertResources.FIRING).stream()
+                .map(alert -> new Revision(alert.id() - 1))
+                .min(Comparator.naturalOrder())
+                .orElse(change.revision());
+    }
+
+    @Override
+    public boolean needsRefresh() {
+        return recentDelivery().isEmpty();
+    }
+
+    private Optional<Delivered> recentDelivery() {
+        Instant now = receivers.clock().instant();
+        return delivered.filter(last -> Duration.between(last.at(), now).abs().compareTo(REFRESH_INTERVAL) < 0);
+    }
+
+    @Override
+    public Outcome deliver(Cursor cursor) {
+        Instant now = receivers.clock().instant();
+        Backlog backlog = readBacklog(cursor.position());
+        if (recentDelivery().filter(last -> isSettled(backlog, last.backlog())).isPresent()) {
+            return new CaughtUp(backlog.revision());
+        }
+        delivered = Optional.empty();
+        AlertSettings.Receiver receiver = receivers.get(receiverName);
+        AlertSender current = Objects.requireNonNullElseGet(sender, () -> receivers.newSender(receiverName));
+        sender = current;
+        List<Change> batch = backlog.changes().stream().limit(MAX_BATCH).toList();
+        List<Alert> changes =
+                batch.stream().map(Change::alert).filter(receiver::accepts).toList();
+        List<Alert> firing = backlog.state().firing().stream()
+                .filter(alert -> alert.releasedAt().isPresent() && receiver.accepts(alert))
+                .toList();
+        if (!receivers.attempt(receiverName, () -> current.send(changes, firing))) {
+            return new Failed();
+        }
+        if (!batch.isEmpty()) {
+            cursor.advance(batch.getLast().revision());
+        }
+        // A failure is retried with the next refresh, so that it does not delay alerts.
+        receivers.attempt(receiverName, () -> {
+            current.replaceSilences(backlog.state().silences());
+            return false;
+        });
+        if (batch.size() < backlog.changes().size()) {
+            return new Pending(POLL_INTERVAL);
+        }
+        delivered = Optional.of(new Delivered(backlog, now));
+        return new CaughtUp(backlog.revision());
+    }
+
+    @Override
+    public void release() {
+        sender = null;
+        delivered = Optional.empty();
+    }
+
+    private static boolean isSettled(Backlog current, Backlog last) {
+        return current.changes().isEmpty()
+                && current.state().firing().equals(last.state().firing())
+                && current.state().silences().equals(last.state().silences());
+    }
+
+    private Backlog readBacklog(Revision start) {
+        return store.read(view -> {
+            AlertState state = AlertResources.read(view);
+            List<Change> changes = new ArrayList<>();
+            long resolvedAfter =
+                    Math.max(start.value(), view.cursor(registrationName()).value());
+            List<Alert> resolved = AlertResources.resolvedAfter(view, resolvedAfter, Integer.MAX_VALUE);
+            Stream.concat(state.firing().stream(), resolved.stream())
+                    .forEach(alert -> alert.releasedAt().ifPresent(released -> {
+                        if (released.isAfter(start)) {
+                            changes.add(new Change(released, alert.withResolvedAt(Optional.empty())));
+                        }
+                        if (alert.resolvedAt().isPresent()) {
+                            changes.add(new Change(alert.version(), alert));
+                        }
+                    }));
+            changes.sort(Comparator.comparing(Change::revision));
+            return new Backlog(view.revision(), state, changes);
+        });
+    }
+
+    private String registrationName() {
+        return name() + "/registered";
+    }
+}
