@@ -19,6 +19,7 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -42,10 +43,12 @@ class DrPlanConfiguration {
             ServiceDirectory services,
             Credentials credentials,
             FailoverCommands failovers,
-            HookClientFactory hooks) {
+            HookClientFactory hooks,
+            MeterRegistry meters) {
         ServiceReplicas<RegionServiceApi> regionService = new HttpClients(
                         builder, settings.connectTimeout(), credentials)
-                .replicatedClient(RegionServiceApi.class, services.addresses(ServiceId.REGION), settings.callTimeout());
+                .replicatedClient(
+                        RegionServiceApi.class, services.addresses(ServiceId.REGION), settings.callTimeout(), meters);
         return new PlanActions(store, regionService, failovers::submit, hooks);
     }
 

@@ -58,11 +58,12 @@ class OperationConfiguration {
         return new ActionExecutor(
                 new ActionExecutor.Clients(
                         new AdminStateClient(clients.replicatedClient(
-                                NodesApi.class, services.addresses(ServiceId.REGION), settings.callTimeout())),
+                                NodesApi.class, services.addresses(ServiceId.REGION), settings.callTimeout(), meters)),
                         new NodeProbeClient(checkTimeout -> clients.replicatedClient(
                                 NodeProbeApi.class,
                                 services.addresses(ServiceId.HEALTH),
-                                checkTimeout.plus(settings.callTimeout()))),
+                                checkTimeout.plus(settings.callTimeout()),
+                                meters)),
                         clients.clientsByAddress(
                                 GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
                         new RestartHookClient(hooks::unauthenticatedClient),

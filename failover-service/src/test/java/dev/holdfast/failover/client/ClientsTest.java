@@ -27,6 +27,7 @@ import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.store.operation.OperationId;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -83,8 +84,8 @@ class ClientsTest {
     @Test
     void adminStateRequestCarriesVersionUserAndServiceToken() throws IOException {
         List<URI> addresses = List.of(server("region", 200, NODE_VIEW));
-        AdminStateClient client =
-                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(
+                clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT, new SimpleMeterRegistry()));
         assertThat(client.setAdminState(setAdminStateAction(), "alice").version())
                 .isEqualTo(new Revision(8));
         RecordedRequest request = requests.getFirst();
@@ -99,8 +100,8 @@ class ClientsTest {
     void triesNextReplicaWhenOneIsDownUnresponsiveOrFailing() throws IOException {
         List<URI> addresses =
                 List.of(closedPort(), unresponsiveServer(), server("broken", 503, ""), server("alive", 200, NODE_VIEW));
-        AdminStateClient client =
-                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(
+                clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT, new SimpleMeterRegistry()));
         client.setAdminState(setAdminStateAction(), "alice");
         client.setAdminState(setAdminStateAction(), "alice");
         assertThat(requests.stream().map(RecordedRequest::server))
@@ -114,8 +115,8 @@ class ClientsTest {
                 {"type":"urn:holdfast:problem:stale-version","title":"t","status":412,"detail":"It is at 9 now.",
                  "code":"stale-version","errors":[]}""";
         List<URI> addresses = List.of(server("first", 412, problem), server("second", 200, NODE_VIEW));
-        AdminStateClient client =
-                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(
+                clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT, new SimpleMeterRegistry()));
         assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         HttpClientErrorException.class,
@@ -126,8 +127,8 @@ class ClientsTest {
     @Test
     void failsWhenNoReplicaResponds() throws IOException {
         List<URI> addresses = List.of(unresponsiveServer(), closedPort());
-        AdminStateClient client =
-                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(
+                clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT, new SimpleMeterRegistry()));
         assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         ResourceAccessException.class,
@@ -137,8 +138,8 @@ class ClientsTest {
     @Test
     void probesNodeAndQueriesGateway() throws IOException {
         URI health = server("health", 200, PROBE);
-        NodeProbeClient probes = new NodeProbeClient(
-                timeout -> clients.replicatedClient(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
+        NodeProbeClient probes = new NodeProbeClient(timeout -> clients.replicatedClient(
+                NodeProbeApi.class, () -> List.of(health), TIMEOUT, new SimpleMeterRegistry()));
         assertThat(probes.check(new Action.CheckNode(NODE, Duration.ofSeconds(1), TIMEOUT))
                         .outcome())
                 .isEqualTo(ProbeOutcome.SUCCESS);

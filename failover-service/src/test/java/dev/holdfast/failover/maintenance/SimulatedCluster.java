@@ -184,10 +184,12 @@ public final class SimulatedCluster {
     public Controller<OperationId> newReconciler(String holder) {
         ActionExecutor actions = new ActionExecutor(
                 new ActionExecutor.Clients(
-                        new AdminStateClient(
-                                new ServiceReplicas<NodesApi>(() -> Map.of("region", new FakeRegionService()))),
-                        new NodeProbeClient(
-                                timeout -> new ServiceReplicas<NodeProbeApi>(() -> Map.of("health", this::probe))),
+                        new AdminStateClient(new ServiceReplicas<NodesApi>(
+                                () -> Map.of("region", new FakeRegionService()),
+                                ServiceReplicas.newSelector("test", new SimpleMeterRegistry()))),
+                        new NodeProbeClient(timeout -> new ServiceReplicas<NodeProbeApi>(
+                                () -> Map.of("health", this::probe),
+                                ServiceReplicas.newSelector("test", new SimpleMeterRegistry()))),
                         () -> Map.of(GATEWAY, (GatewayNodesApi) this::queryGateway),
                         new RestartHookClient(timeout -> RestClient.builder()
                                 .requestFactory(this::hookRequest)

@@ -130,7 +130,11 @@ abstract class DrPlanTestBase {
                                                     new JacksonJsonHttpMessageConverter(HoldfastJson.jsonMapper()))),
                             Duration.ofSeconds(5),
                             new Credentials(() -> Optional.of("service-token"), Optional.empty()))
-                    .replicatedClient(RegionServiceApi.class, () -> List.of(region.address()), Duration.ofSeconds(10)),
+                    .replicatedClient(
+                            RegionServiceApi.class,
+                            () -> List.of(region.address()),
+                            Duration.ofSeconds(10),
+                            new SimpleMeterRegistry()),
             (cluster, request) -> this.rejection.or(() -> failovers.submit(cluster, request)),
             clusters.web);
     final ReadinessAssessor assessor = new ReadinessAssessor(store, failovers, _ -> backups, actions.regionService());

@@ -13,6 +13,7 @@ import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.region.load.RegionTrafficPoller;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,10 +73,12 @@ class EvacuationConfiguration {
             ServiceDirectory services,
             Credentials credentials,
             ExecutorService regionCalls,
-            EvacuationSettings settings) {
+            EvacuationSettings settings,
+            MeterRegistry meters) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
         SwitchoverRequester switchovers = new SwitchoverRequester(
-                clients.replicatedClient(PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT),
+                clients.replicatedClient(
+                        PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT, meters),
                 regionCalls,
                 System::nanoTime);
         Controller<RegionId> controller =

@@ -38,6 +38,6 @@ class RegionMatrixConfiguration {
                 replica::state,
                 traffic,
                 clients.replicatedClient(
-                        ReplicationApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT));
+                        ReplicationApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT, meters));
     }
 }

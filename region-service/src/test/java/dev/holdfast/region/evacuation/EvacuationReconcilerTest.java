@@ -89,9 +89,11 @@ class EvacuationReconcilerTest {
                 new RegionTrafficPoller(() -> gateways, !gateways.isEmpty(), Runnable::run, this::nanos),
                 SETTINGS.toThresholds());
         SwitchoverRequester requester = new SwitchoverRequester(
-                new ServiceReplicas<PrimariesApi>(() -> Map.of("failover", (cluster, request) -> {
-                    throw new ResourceAccessException("this test has no databases");
-                })),
+                new ServiceReplicas<PrimariesApi>(
+                        () -> Map.of("failover", (cluster, request) -> {
+                            throw new ResourceAccessException("this test has no databases");
+                        }),
+                        ServiceReplicas.newSelector("test", new SimpleMeterRegistry())),
                 Runnable::run,
                 this::nanos);
         ReconcilerRuntime runtime = new ReconcilerRuntime(

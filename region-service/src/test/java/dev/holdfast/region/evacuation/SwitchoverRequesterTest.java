@@ -7,6 +7,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.client.ServiceReplicas;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +23,12 @@ class SwitchoverRequesterTest {
         List<NodeId> candidates = List.of(new NodeId("db-2"), new NodeId("db-3"));
         List<PrimariesApi.SwitchoverCommand> requests = new ArrayList<>();
         SwitchoverRequester requester = new SwitchoverRequester(
-                new ServiceReplicas<PrimariesApi>(() -> Map.of("failover", (_, request) -> {
-                    requests.add(request);
-                    throw new ResourceAccessException("no response");
-                })),
+                new ServiceReplicas<PrimariesApi>(
+                        () -> Map.of("failover", (_, request) -> {
+                            requests.add(request);
+                            throw new ResourceAccessException("no response");
+                        }),
+                        ServiceReplicas.newSelector("test", new SimpleMeterRegistry())),
                 Runnable::run,
                 () -> 0);
 

@@ -6,6 +6,7 @@ import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.ReplicaSelector;
 import dev.holdfast.platform.discovery.ServiceDirectory;
 import dev.holdfast.platform.discovery.ServiceId;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -28,14 +29,21 @@ public class ApiProxyConfiguration {
 
     @Bean
     RouteLocator apiProxyRoutes(
-            ServiceDirectory services, ApiProxySettings settings, ControlPlaneShutdownSignal shutdown) {
-        return routes(services::addresses, settings, shutdown.signal());
+            ServiceDirectory services,
+            ApiProxySettings settings,
+            ControlPlaneShutdownSignal shutdown,
+            MeterRegistry meters) {
+        return routes(services::addresses, settings, shutdown.signal(), meters);
     }
 
     static RouteLocator routes(
-            Function<ServiceId, Supplier<List<URI>>> addresses, ApiProxySettings settings, Mono<Void> shutdown) {
+            Function<ServiceId, Supplier<List<URI>>> addresses,
+            ApiProxySettings settings,
+            Mono<Void> shutdown,
+            MeterRegistry meters) {
         List<Route> routes = Arrays.stream(UpstreamService.values())
-                .map(upstream -> buildRoute(upstream, addresses.apply(upstream.serviceId()), settings, shutdown))
+                .map(upstream ->
+                        buildRoute(upstream, addresses.apply(upstream.serviceId()), settings, shutdown, meters))
                 .toList();
         return () -> Flux.fromIterable(routes);
     }
@@ -47,8 +55,13 @@ public class ApiProxyConfiguration {
     }
 
     private static Route buildRoute(
-            UpstreamService upstream, Supplier<List<URI>> addresses, ApiProxySettings settings, Mono<Void> shutdown) {
-        ReplicaSelector<URI> replicaSelector = new ReplicaSelector<>(settings.avoidFailedFor(), System::nanoTime);
+            UpstreamService upstream,
+            Supplier<List<URI>> addresses,
+            ApiProxySettings settings,
+            Mono<Void> shutdown,
+            MeterRegistry meters) {
+        ReplicaSelector<URI> replicaSelector =
+                new ReplicaSelector<>(upstream.service(), settings.avoidFailedFor(), System::nanoTime, meters);
         // The URI is a placeholder, which the replica filter replaces with a real address.
         return Route.async()
                 .id(upstream.service())
@@ -61,8 +74,7 @@ public class ApiProxyConfiguration {
                     return UpstreamService.forPath(path).equals(Optional.of(upstream));
                 })
                 .filter(new RequestLimitsFilter(upstream, settings, shutdown))
-                .filter(new ReplicaRetryFilter(
-                        upstream, addresses, replicaSelector, settings.perTryTimeout(), System::nanoTime))
+                .filter(new ReplicaRetryFilter(upstream, addresses, replicaSelector, settings.perTryTimeout()))
                 .build();
     }
 }

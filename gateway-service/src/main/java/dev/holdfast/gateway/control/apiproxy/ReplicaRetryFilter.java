@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -49,19 +48,16 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
     private final ReplicaSelector<URI> replicaSelector;
     private final AtomicInteger roundRobin = new AtomicInteger();
     private final Duration perTryTimeout;
-    private final LongSupplier nanoClock;
 
     ReplicaRetryFilter(
             UpstreamService upstream,
             Supplier<List<URI>> addresses,
             ReplicaSelector<URI> replicaSelector,
-            Duration perTryTimeout,
-            LongSupplier nanoClock) {
+            Duration perTryTimeout) {
         this.upstream = upstream;
         this.addresses = addresses;
         this.replicaSelector = replicaSelector;
         this.perTryTimeout = perTryTimeout;
-        this.nanoClock = nanoClock;
     }
 
     @Override
@@ -91,19 +87,19 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
         if (retryable && !others.isEmpty()) {
             response = response.timeout(perTryTimeout).then(Mono.defer(() -> discardIfUnavailable(exchange)));
         }
-        long startedAt = nanoClock.getAsLong();
-        return response.doOnSuccess(done -> recordResponse(replica, exchange))
+        long startedAt = replicaSelector.nanoTime();
+        return response.doOnSuccess(done -> recordResponse(replica, startedAt, exchange))
                 // Canceled because the request timed out or the client disconnected.
                 .doOnCancel(() -> {
-                    if (nanoClock.getAsLong() - startedAt >= perTryTimeout.toNanos()) {
-                        replicaSelector.recordFailure(replica, new TimeoutException());
+                    if (replicaSelector.nanoTime() - startedAt >= perTryTimeout.toNanos()) {
+                        replicaSelector.recordFailure(replica, startedAt, new TimeoutException());
                     } else {
                         replicaSelector.recordCancellation(replica);
                     }
                 })
                 .onErrorResume(failure -> {
                     boolean notSent = isConnectFailure(failure);
-                    replicaSelector.recordFailure(replica, failure);
+                    replicaSelector.recordFailure(replica, startedAt, failure);
                     log.warn(
                             "{} at {} failed to serve {}: {}",
                             upstream.service(),
@@ -118,11 +114,12 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                 });
     }
 
-    private void recordResponse(URI replica, ServerWebExchange exchange) {
+    private void recordResponse(URI replica, long startedAt, ServerWebExchange exchange) {
         if (isUnavailable(exchange)) {
-            replicaSelector.recordFailure(replica, new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
+            replicaSelector.recordFailure(
+                    replica, startedAt, new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
         } else {
-            replicaSelector.recordResponse(replica);
+            replicaSelector.recordResponse(replica, startedAt);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.holdfast.gateway.control.FakeNodeActivity;
 import dev.holdfast.gateway.control.FakeUpstream;
 import dev.holdfast.gateway.control.FakeUpstream.RecordedRequest;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +96,10 @@ class ApiProxyTest {
                         ConfigurationPropertySource.from(new SimpleCommandLinePropertySource(settings))))
                 .bindOrCreate("holdfast.gateway.api-proxy", ApiProxySettings.class);
         routes = ApiProxyConfiguration.routes(
-                id -> () -> id.name().equalsIgnoreCase(service) ? replicas : List.of(), bound, Mono.never());
+                id -> () -> id.name().equalsIgnoreCase(service) ? replicas : List.of(),
+                bound,
+                Mono.never(),
+                new SimpleMeterRegistry());
         sharedPlane.publish(new RefreshRoutesEvent(routes));
         return sharedPlane.clientWithScope("admin");
     }

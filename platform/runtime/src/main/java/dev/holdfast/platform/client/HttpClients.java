@@ -9,11 +9,13 @@ import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.host.HostApi;
 import dev.holdfast.model.network.Endpoint;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
@@ -36,6 +38,7 @@ public final class HttpClients {
     private final RestClient.Builder builder;
     private final HttpClient http;
     private final Credentials credentials;
+    private final Map<Class<?>, ReplicaSelector<String>> selectors = new ConcurrentHashMap<>();
 
     /**
      * Creates the factory.
@@ -79,9 +82,12 @@ public final class HttpClients {
         return newClient(api, credentials.urlOf(agent), timeout);
     }
 
-    /** Returns a client for all replicas of one service. */
-    public <T> ServiceReplicas<T> replicatedClient(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
-        return new ServiceReplicas<>(clientsByAddress(api, addresses, timeout));
+    /** Returns a client for all replicas of one service. Clients for the same interface share their circuit breakers. */
+    public <T> ServiceReplicas<T> replicatedClient(
+            Class<T> api, Supplier<List<URI>> addresses, Duration timeout, MeterRegistry meters) {
+        return new ServiceReplicas<>(
+                clientsByAddress(api, addresses, timeout),
+                selectors.computeIfAbsent(api, _ -> ServiceReplicas.newSelector(api.getSimpleName(), meters)));
     }
 
     /** Returns a thread-safe supplier of immutable snapshots: one client per current address, keyed by base URL. */

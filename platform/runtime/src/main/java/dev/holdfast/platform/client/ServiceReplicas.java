@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.springframework.web.client.RestClientResponseException;
 public final class ServiceReplicas<T> {
 
     private final Supplier<Map<String, T>> clients;
-    private final ReplicaSelector<String> selector = new ReplicaSelector<>(Duration.ofSeconds(5), System::nanoTime);
+    private final ReplicaSelector<String> selector;
     private volatile String preferred = "";
 
     /**
@@ -30,8 +31,14 @@ public final class ServiceReplicas<T> {
      *
      * @param clients supplies the current replicas by address; read once per call, which fails if there are none
      */
-    public ServiceReplicas(Supplier<Map<String, T>> clients) {
+    public ServiceReplicas(Supplier<Map<String, T>> clients, ReplicaSelector<String> selector) {
         this.clients = clients;
+        this.selector = selector;
+    }
+
+    /** Returns a selector that avoids a failed replica for 5 s. */
+    public static ReplicaSelector<String> newSelector(String client, MeterRegistry meters) {
+        return new ReplicaSelector<>(client, Duration.ofSeconds(5), System::nanoTime, meters);
     }
 
     /**
@@ -53,14 +60,15 @@ public final class ServiceReplicas<T> {
                 .build();
         return Retry.of("replicas", oncePerReplica).executeSupplier(() -> {
             String address = order.next();
+            long startedAt = selector.nanoTime();
             try {
                 R response = call.apply(requireNonNull(replicas.get(address)));
-                selector.recordResponse(address);
+                selector.recordResponse(address, startedAt);
                 preferred = address;
                 return response;
             } catch (RuntimeException e) {
                 if (shouldRetry(e)) {
-                    selector.recordFailure(address, e);
+                    selector.recordFailure(address, startedAt, e);
                 } else {
                     selector.recordCancellation(address);
                 }

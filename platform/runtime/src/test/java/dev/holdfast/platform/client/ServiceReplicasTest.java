@@ -3,6 +3,7 @@ package dev.holdfast.platform.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +16,16 @@ class ServiceReplicasTest {
 
     private List<String> hosts = List.of();
     private final List<String> created = new ArrayList<>();
-    private final ServiceReplicas<String> replicas = new ServiceReplicas<>(new ClientCache<String>(
-            () -> hosts.stream().map(host -> URI.create("http://" + host)).toList(), address -> {
-                created.add(address.getHost());
-                return address.getHost();
-            }));
+    private final ServiceReplicas<String> replicas = new ServiceReplicas<>(
+            new ClientCache<String>(
+                    () -> hosts.stream()
+                            .map(host -> URI.create("http://" + host))
+                            .toList(),
+                    address -> {
+                        created.add(address.getHost());
+                        return address.getHost();
+                    }),
+            ServiceReplicas.newSelector("test", new SimpleMeterRegistry()));
 
     private String call() {
         return replicas.call(host -> {
