@@ -111,7 +111,7 @@ CREATE TABLE cluster_primary (
     record jsonb NOT NULL,
     paused jsonb,
     scheduled jsonb,
-    hooks jsonb,
+    hooks jsonb NOT NULL,
     version bigint NOT NULL CHECK (version > 0)
 );
 COMMENT ON TABLE cluster_primary IS
@@ -123,7 +123,7 @@ CREATE TABLE cluster_spares (
     active jsonb NOT NULL,
     shortfall integer NOT NULL CHECK (shortfall >= 0),
     paused jsonb,
-    pending_work jsonb,
+    pending_work jsonb NOT NULL,
     version bigint NOT NULL CHECK (version > 0)
 );
 COMMENT ON TABLE cluster_spares IS 'The active spares of each N+1 cluster. Written by failover-service.';

@@ -1,5 +1,6 @@
 package dev.holdfast.failover.storecluster;
 
+import dev.holdfast.api.json.DocumentRewriter;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -61,6 +62,8 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
     /** During an upgrade, an older replica must read what a newer one writes. */
     private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
+    private static final DocumentRewriter REWRITER = new DocumentRewriter(JSON);
+
     private final ConsensusRegister register;
     private final StoreAgents agents;
     private final LongSupplier nanoClock;
@@ -72,6 +75,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
     private volatile Optional<StoreRecord> record = Optional.empty();
     private volatile Optional<String> consensusError = Optional.of("the record has not been read yet");
     private String version = "";
+    private Optional<String> storedJson = Optional.empty();
     private long refreshAt;
     private long takeOverAt;
     private String lastWarning = "";
@@ -213,7 +217,10 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
 
     /** Stores the record. Returns false, and reads the current one, if another replica was faster. */
     private boolean commit(StoreRecord next) {
-        Optional<String> written = register.compareAndSet(version, JSON.writeValueAsString(next));
+        String json = storedJson
+                .map(stored -> REWRITER.rewrite(stored, next, StoreRecord.class))
+                .orElseGet(() -> JSON.writeValueAsString(next));
+        Optional<String> written = register.compareAndSet(version, json);
         if (written.isEmpty()) {
             refresh();
             return false;
@@ -223,6 +230,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
                 .filter(event -> !logged.contains(event))
                 .forEach(event -> log.info("{}: {} ({})", StoreAgents.CLUSTER, event.message(), event.type()));
         version = written.get();
+        storedJson = Optional.of(json);
         record = Optional.of(next);
         takeOverAt = nanoClock.getAsLong();
         return true;
@@ -235,6 +243,7 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
         if (changed) {
             record = entry.value().map(this::parse);
             version = entry.version();
+            storedJson = entry.value();
             takeOverAt = nanoClock.getAsLong() + TAKEOVER_DELAY.toNanos();
         }
         if (consensusError.isPresent()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.json.LaterVersion;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.failover.primary.api.FailoverCommands.RequestTemplate;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs two replicas of the store's controller against fake agents and an in-memory register. */
 class StoreReconcilerTest {
@@ -98,6 +100,18 @@ class StoreReconcilerTest {
         assertThat(journal)
                 .extracting(event -> event.entry().evidence().get("event"))
                 .containsOnlyOnce("CLUSTER_BOOTSTRAPPED", "FAILOVER_STARTED");
+    }
+
+    @Test
+    void failsOverWithARecordOfALaterVersionAndPreservesItsFields() {
+        register.set(Optional.of(LaterVersion.write(first.record())));
+        clusters.agent(A).crash();
+
+        runUntil(() -> first.isSteadyWith(B) && second.isSteadyWith(B), first, second);
+
+        JsonNode stored = LaterVersion.JSON.readTree(register.read().value().orElseThrow());
+        assertThat(List.of("", "/primary", "/primary/primaryState", "/events/0"))
+                .allMatch(object -> stored.at(object).has(LaterVersion.FIELD));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FencingToken;
@@ -36,10 +37,10 @@ public record AgentRecord(
     static final FencingToken INITIAL_TOKEN = new FencingToken(0, 0);
 
     /** The reason why a server must remain stopped. */
-    public record Fenced(long epoch, String reason) {}
+    public record Fenced(@Identity long epoch, String reason) {}
 
     /** An accepted command and its progress. */
-    public record LastCommand(AgentCommand command, CommandResponse response) {}
+    public record LastCommand(@Identity AgentCommand command, CommandResponse response) {}
 
     public static AgentRecord empty(ClusterId cluster, NodeId node) {
         return new AgentRecord(

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.command;
 
 import dev.holdfast.api.agent.PostgresRole;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -17,7 +18,7 @@ import java.util.Optional;
  *     quorum of a requested promotion that may still complete
  */
 public record RoleAssignment(
-        PostgresRole role,
+        @Identity PostgresRole role,
         Optional<Upstream> upstream,
         Optional<Long> detachedIn,
         Optional<Long> preparedIn,
@@ -25,7 +26,7 @@ public record RoleAssignment(
         Optional<SyncQuorum> synchronous) {
 
     /** The server that a standby streams from. */
-    public record Upstream(NodeId node, Endpoint address) {}
+    public record Upstream(@Identity NodeId node, Endpoint address) {}
 
     static RoleAssignment primary(Optional<SyncQuorum> syncQuorum, long epoch) {
         return new RoleAssignment(

@@ -1,5 +1,6 @@
 package dev.holdfast.api.backup;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import dev.holdfast.model.backup.VerificationReport;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,6 +27,7 @@ public record JobStatus(
     }
 
     public enum State {
+        @JsonEnumDefaultValue
         RUNNING,
         SUCCEEDED,
         FAILED,

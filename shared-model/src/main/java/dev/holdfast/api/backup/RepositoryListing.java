@@ -1,5 +1,6 @@
 package dev.holdfast.api.backup;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import dev.holdfast.model.backup.BackupCatalog;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public record RepositoryListing(State state, Instant startedAt, Optional<BackupC
         EARLIER,
 
         /** No listing has finished, so the content is unknown. */
+        @JsonEnumDefaultValue
         IN_PROGRESS
     }
 }

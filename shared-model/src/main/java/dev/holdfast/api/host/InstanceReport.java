@@ -1,5 +1,6 @@
 package dev.holdfast.api.host;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import dev.holdfast.model.id.NodeId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public record InstanceReport(
         FETCHING,
         RUNNING,
         /** The process exited or failed to start, and is restarted after an increasing backoff. */
+        @JsonEnumDefaultValue
         RESTARTING,
         /** The process was asked to stop and is still running. */
         TERMINATING,

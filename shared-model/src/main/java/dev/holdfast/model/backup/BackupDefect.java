@@ -1,5 +1,6 @@
 package dev.holdfast.model.backup;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import dev.holdfast.model.postgres.Lsn;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -36,6 +37,7 @@ public record BackupDefect(Kind kind, String detail) {
         /** The description of the backup, or of one that it depends on, cannot be read. Its files may be intact. */
         UNREADABLE_METADATA,
         /** Its last verification failed for a reason that may lie elsewhere, such as in the WAL or in an index. */
+        @JsonEnumDefaultValue
         FAILED_VERIFICATION
     }
 }

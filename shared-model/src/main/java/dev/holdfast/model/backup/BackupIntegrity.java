@@ -1,5 +1,7 @@
 package dev.holdfast.model.backup;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+
 /** What is known about the content of a backup. */
 public enum BackupIntegrity {
     /** Every page had a valid checksum when it was copied, and the repository has all of the backup's files. */
@@ -7,5 +9,6 @@ public enum BackupIntegrity {
     /** The backup has invalid pages, or files that it needs are missing or damaged. */
     CORRUPT,
     /** No damage is known, but the pages were not checked, for example because data checksums are disabled. */
+    @JsonEnumDefaultValue
     NOT_CHECKED
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.model.health;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+
 /** The outcome of one health check. */
 public enum ProbeOutcome {
     SUCCESS(false),
@@ -8,6 +10,7 @@ public enum ProbeOutcome {
     /** The connection was refused, which proves that the network path to the node works. */
     REFUSED(false),
     /** The response did not match the check, or the node accepted the connection and then closed it. */
+    @JsonEnumDefaultValue
     UNEXPECTED_RESPONSE(false),
     /** No observer has received a heartbeat from the node in time. */
     OVERDUE(false),

@@ -4,6 +4,7 @@ import static dev.holdfast.model.hook.RestartHook.CREDENTIAL;
 import static dev.holdfast.model.hook.RestartHook.CREDENTIAL_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.id.Identity;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
@@ -27,6 +28,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *     keep the stored value. Defaults to none.
  */
 public record FailoverHook(
+        @Identity
         @NotNull
         @Size(max = 63)
         @Pattern(

@@ -1,5 +1,6 @@
 package dev.holdfast.model.policy;
 
+import dev.holdfast.model.id.Identity;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -14,6 +15,7 @@ import jakarta.validation.constraints.Size;
  *     {@code pg_read_all_data}.
  */
 public record ConsistencyCheck(
+        @Identity
         @NotNull
         @Size(max = 63)
         @Pattern(

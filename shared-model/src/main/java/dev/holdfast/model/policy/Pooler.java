@@ -1,6 +1,7 @@
 package dev.holdfast.model.policy;
 
 import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.traffic.NodeTls;
 import jakarta.validation.Valid;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param tls requires TLS. By default, TLS is used without verification if PgBouncer offers it.
  */
 public record Pooler(
-        @NotNull Endpoint address,
+        @Identity @NotNull Endpoint address,
 
         @NotNull @Pattern(regexp = NAME_PATTERN, message = NAME_MESSAGE)
         String user,

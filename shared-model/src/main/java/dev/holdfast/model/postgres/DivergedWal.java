@@ -1,5 +1,6 @@
 package dev.holdfast.model.postgres;
 
+import dev.holdfast.model.id.Identity;
 import java.util.Optional;
 
 /**
@@ -12,7 +13,10 @@ import java.util.Optional;
  * @param rejoinMethod whether the node was rewound or cloned, and why. Absent until the WAL has been replaced.
  */
 public record DivergedWal(
-        long epoch, Optional<Extent> extent, Optional<String> retainedDirectory, Optional<String> rejoinMethod) {
+        @Identity long epoch,
+        Optional<Extent> extent,
+        Optional<String> retainedDirectory,
+        Optional<String> rejoinMethod) {
 
     /** Creates an instance without a rejoin method. */
     public DivergedWal(long epoch, Optional<Extent> extent, Optional<String> retainedDirectory) {

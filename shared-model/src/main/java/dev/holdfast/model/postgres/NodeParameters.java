@@ -2,6 +2,7 @@ package dev.holdfast.model.postgres;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.id.Identity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,5 +46,5 @@ public record NodeParameters(
      * @param digest digest of the rejected parameter set
      * @param reason error reported by PostgreSQL
      */
-    public record RejectedParameters(String digest, String reason) {}
+    public record RejectedParameters(@Identity String digest, String reason) {}
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.model.postgres;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+
 /**
  * A current problem that a node's agent has detected. Every problem is a condition of the cluster's failover readiness,
  * and fires the alert {@code NODE_PROBLEM}.
@@ -37,6 +39,9 @@ public record NodeProblem(Type type, String description) {
         /** The node had a database or may have one, but its data directory is missing or cannot be read. */
         DATA_MISSING,
         /** A task that the agent runs on its own initiative fails. */
-        TASK_FAILING
+        TASK_FAILING,
+        /** A type that only a later version of Holdfast knows. The description still applies. */
+        @JsonEnumDefaultValue
+        UNKNOWN
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.model.postgres;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import java.util.Optional;
 
 /**
@@ -30,6 +31,7 @@ public record ReplicationSlot(
         /** A physical slot that an agent created for a standby. */
         STANDBY,
         /** Any other physical slot, such as that of a backup tool. */
+        @JsonEnumDefaultValue
         PHYSICAL,
         LOGICAL
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.model.replication;
 
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.postgres.Lsn;
 import java.time.Instant;
@@ -20,8 +21,8 @@ import java.util.Optional;
  */
 public record ActiveFailover(
         Kind kind,
-        NodeId formerPrimary,
-        Instant startedAt,
+        @Identity NodeId formerPrimary,
+        @Identity Instant startedAt,
         String cause,
         Optional<NodeId> target,
         Optional<String> allowDataLoss,
@@ -66,7 +67,7 @@ public record ActiveFailover(
      * @param source standby that supplies the WAL. Absent once the candidate must detach.
      * @param end LSN that covers every acknowledged write
      */
-    public record CatchingUp(NodeId node, Optional<NodeId> source, Lsn end) {
+    public record CatchingUp(@Identity NodeId node, Optional<NodeId> source, Lsn end) {
 
         public CatchingUp withoutSource() {
             return new CatchingUp(node, Optional.empty(), end);

@@ -1,6 +1,7 @@
 package dev.holdfast.model.replication;
 
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.NodeRole;
@@ -33,7 +34,7 @@ public record ClusterPrimary(
      * @param reason reason given for the pause
      * @param since start time of the pause
      */
-    public record Pause(String by, String reason, Instant since) {}
+    public record Pause(String by, String reason, @Identity Instant since) {}
 
     /** Creates an instance without a scheduled switchover or pending hooks. */
     public ClusterPrimary(ClusterId cluster, PrimaryRecord record, Optional<Pause> paused, Revision version) {

@@ -1,6 +1,7 @@
 package dev.holdfast.model.replication;
 
 import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import java.util.Optional;
 
@@ -20,8 +21,8 @@ import java.util.Optional;
  * @param rejectionReason reason that the hook rejected the switchover, if it did
  */
 public record HookRun(
-        String failover,
-        String hook,
+        @Identity String failover,
+        @Identity String hook,
         FailoverHook.When when,
         Outcome outcome,
         ActiveFailover.Kind kind,

@@ -2,6 +2,7 @@ package dev.holdfast.model.replication;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
      * @param by user who requested the clone
      * @param reason reason given
      */
-    public record Clone(FencingToken since, String by, String reason) {}
+    public record Clone(@Identity FencingToken since, String by, String reason) {}
 
     /**
      * A requested restart.
@@ -45,7 +46,7 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
      * @param state {@code REQUESTED} while the restart is pending, then {@code DONE} or {@code ABORTED}
      * @param detail reason that the restart was aborted. Otherwise empty.
      */
-    public record Restart(String id, String by, Instant until, State state, String detail) {
+    public record Restart(@Identity String id, String by, Instant until, State state, String detail) {
 
         public enum State {
             REQUESTED,
@@ -79,7 +80,7 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
      * @param stage progress. {@code STOPPED} means that a server rejected the parameters.
      * @param detail reason that the rollout stopped. Otherwise empty.
      */
-    public record Rollout(String digest, Set<String> names, Stage stage, String detail) {
+    public record Rollout(@Identity String digest, Set<String> names, Stage stage, String detail) {
 
         public enum Stage {
             RUNNING,

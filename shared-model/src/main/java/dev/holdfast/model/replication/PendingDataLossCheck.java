@@ -1,5 +1,6 @@
 package dev.holdfast.model.replication;
 
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 
 /**
@@ -9,7 +10,8 @@ import dev.holdfast.model.id.NodeId;
  * @param epoch epoch in which the new primary was designated
  * @param provenLossless whether the new primary is proven to hold every acknowledged write
  */
-public record PendingDataLossCheck(NodeId formerPrimary, long epoch, boolean provenLossless) {
+public record PendingDataLossCheck(
+        @Identity NodeId formerPrimary, @Identity long epoch, boolean provenLossless) {
 
     /** Creates a check for a former primary whose writes may have been lost. */
     public PendingDataLossCheck(NodeId formerPrimary, long epoch) {

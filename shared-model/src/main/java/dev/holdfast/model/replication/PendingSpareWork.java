@@ -1,5 +1,6 @@
 package dev.holdfast.model.replication;
 
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -34,8 +35,8 @@ public record PendingSpareWork(List<Takeover> takeovers, List<Rejoin> rejoining,
      * @param blocked reason that the step is overdue, if it is
      */
     public record Takeover(
-            long epoch,
-            NodeId spare,
+            @Identity long epoch,
+            @Identity NodeId spare,
             Optional<NodeId> replacedNode,
             String cause,
             Step step,
@@ -64,7 +65,7 @@ public record PendingSpareWork(List<Takeover> takeovers, List<Rejoin> rejoining,
      * @param epoch the epoch of the release or takeover
      * @param due when the node has finished draining; the webhook is not called earlier
      */
-    public record Rejoin(NodeId node, long epoch, Instant due) {}
+    public record Rejoin(@Identity NodeId node, @Identity long epoch, Instant due) {}
 
     public PendingSpareWork without(HookRun called) {
         return new PendingSpareWork(

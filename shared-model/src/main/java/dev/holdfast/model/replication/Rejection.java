@@ -1,12 +1,15 @@
 package dev.holdfast.model.replication;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import dev.holdfast.model.id.Identity;
+
 /**
  * The reason why an action is not taken, as a code and a human-readable message.
  *
  * @param code machine-readable reason
  * @param reason human-readable reason
  */
-public record Rejection(Code code, String reason) {
+public record Rejection(@Identity Code code, String reason) {
 
     public enum Code {
         PAUSED,
@@ -42,7 +45,10 @@ public record Rejection(Code code, String reason) {
         /** The request applies only to standbys. */
         NODE_IS_PRIMARY,
         /** The request requires a reachable agent. */
-        AGENT_UNREACHABLE
+        AGENT_UNREACHABLE,
+        /** A code that only a later version of Holdfast knows. The reason still applies. */
+        @JsonEnumDefaultValue
+        UNKNOWN
     }
 
     @Override

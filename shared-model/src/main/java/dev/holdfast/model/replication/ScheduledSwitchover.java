@@ -1,5 +1,6 @@
 package dev.holdfast.model.replication;
 
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param force whether it proceeds even if failover slots are lost. Absent means {@code false}.
  */
 public record ScheduledSwitchover(
-        Instant at, NodeId from, Optional<NodeId> target, String by, String reason, Optional<Boolean> force) {
+        @Identity Instant at, NodeId from, Optional<NodeId> target, String by, String reason, Optional<Boolean> force) {
 
     /** Creates a schedule that is not forced. */
     public ScheduledSwitchover(Instant at, NodeId from, Optional<NodeId> target, String by, String reason) {

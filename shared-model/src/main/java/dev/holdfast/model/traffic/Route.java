@@ -2,6 +2,7 @@ package dev.holdfast.model.traffic;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.id.Identity;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -37,6 +38,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
  */
 @RecordBuilder
 public record Route(
+        @Identity
         Optional<
                         @Pattern(
                                 regexp = "[A-Za-z0-9._-]{1,63}",
@@ -44,12 +46,14 @@ public record Route(
                         String>
                 id,
 
+        @Identity
         @Size(max = 253)
         @Pattern(
                 regexp = "(?!.{254})(\\*|(\\*\\.)?[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*)",
                 message = "must be a lower-case host name, \"*.\" and a domain, or \"*\"")
         String host,
 
+        @Identity
         @Size(max = 1024)
         @Pattern(
                 regexp = "/(?!.*//|/)[A-Za-z0-9._~!$&'()+,;=:@%/-]*",

@@ -2,6 +2,7 @@ package dev.holdfast.failover.drill.decision;
 
 import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrillMode;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.operation.OperationId;
@@ -104,7 +105,7 @@ public record DrillReport(
      * @param detail human-readable progress or result
      */
     public record Step(
-            String id,
+            @Identity String id,
             String kind,
             StepState state,
             Optional<Instant> startedAt,

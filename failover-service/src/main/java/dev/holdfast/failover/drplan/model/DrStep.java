@@ -8,6 +8,7 @@ import dev.holdfast.model.backup.RecoveryTarget;
 import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.ControlState;
@@ -47,7 +48,9 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param approval waits until an operator confirms the step
  */
 public record DrStep(
-        @NotNull @Pattern(regexp = DnsLabel.PATTERN, message = "must be lower-case letters, digits and inner hyphens")
+        @Identity
+        @NotNull
+        @Pattern(regexp = DnsLabel.PATTERN, message = "must be lower-case letters, digits and inner hyphens")
         String id,
 
         Optional<@Size(max = 100) List<@NotNull String>> dependsOn,

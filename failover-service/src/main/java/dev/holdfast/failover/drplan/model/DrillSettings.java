@@ -2,6 +2,7 @@ package dev.holdfast.failover.drplan.model;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.id.Identity;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -34,7 +35,7 @@ public record DrillSettings(
      * @param timeZone IANA time zone of the expression. Defaults to {@code UTC}.
      */
     public record Schedule(
-            @NotNull DrillMode mode,
+            @Identity @NotNull DrillMode mode,
             @NotNull @Size(max = 200) String cron,
             @Size(max = 64) String timeZone) {
 

@@ -46,7 +46,7 @@ final class BlockedFailoverRemedies {
                         + "problems. Verification is retried.";
             case SLOTS_NOT_SYNCHRONIZED -> "Let the consumers of the failover slots catch up, and retry.";
             case PRIMARY_UNHEALTHY -> "Use a failover instead. A switchover requires a healthy primary.";
-            case OPERATION_IN_PROGRESS, SCHEDULE_MISSED, AGENT_UNREACHABLE, POINT_OF_NO_RETURN ->
+            case OPERATION_IN_PROGRESS, SCHEDULE_MISSED, AGENT_UNREACHABLE, POINT_OF_NO_RETURN, UNKNOWN ->
                 "Wait, check the cluster state, and retry.";
             case STALE_EPOCH, REASON_MISSING, NO_FAILOVER_IN_PROGRESS, NODE_IS_PRIMARY ->
                 "Check the request against the current cluster state.";

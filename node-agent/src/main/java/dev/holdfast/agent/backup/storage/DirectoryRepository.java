@@ -2,6 +2,7 @@ package dev.holdfast.agent.backup.storage;
 
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.disk.JsonFile;
 import dev.holdfast.agent.postgres.PostgresBinaries;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.clone.BaseBackup;
@@ -465,7 +466,7 @@ final class DirectoryRepository implements Repository {
                                 .withIntegrity(stored.corrupt() ? BackupIntegrity.NOT_CHECKED : stored.integrity());
             default -> throw new IllegalArgumentException("Unknown annotation " + name);
         };
-        DurableFile.write(file, MAPPER.writeValueAsString(changed));
+        new JsonFile<>(file, Backup.class).write(changed);
     }
 
     @Override

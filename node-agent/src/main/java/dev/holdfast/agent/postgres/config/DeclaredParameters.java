@@ -2,23 +2,18 @@ package dev.holdfast.agent.postgres.config;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.JsonFile;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.postgres.NodeParameters.RejectedParameters;
 import dev.holdfast.model.postgres.ServerParameters;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Persists the parameters that the cluster declares for this server: the desired set, and the last set with which the
@@ -26,13 +21,11 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class DeclaredParameters {
 
-    private static final JsonMapper MAPPER = HoldfastJson.tolerantMapper();
-
-    private final Path file;
+    private final JsonFile<StoredParameters> file;
     private final Map<String, String> agentParameters;
 
     public DeclaredParameters(EngineSettings settings) {
-        this.file = settings.logFile().resolveSibling("parameters.json");
+        this.file = new JsonFile<>(settings.logFile().resolveSibling("parameters.json"), StoredParameters.class);
         this.agentParameters = settings.parameters();
     }
 
@@ -83,11 +76,9 @@ public final class DeclaredParameters {
 
     public StoredParameters load() throws PostgresException {
         try {
-            return Files.exists(file)
-                    ? MAPPER.readValue(Files.readString(file), StoredParameters.class)
-                    : StoredParameters.EMPTY;
-        } catch (IOException | JacksonException e) {
-            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+            return file.read().orElse(StoredParameters.EMPTY);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + file.path() + ": " + e.getMessage(), e);
         }
     }
 
@@ -159,9 +150,9 @@ public final class DeclaredParameters {
 
     public void save(StoredParameters stored) throws PostgresException {
         try {
-            DurableFile.write(file, MAPPER.writeValueAsString(stored));
+            file.write(stored);
         } catch (IOException e) {
-            throw new PostgresException("Cannot write " + file + ": " + e.getMessage(), e);
+            throw new PostgresException("Cannot write " + file.path() + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,33 +1,27 @@
 package dev.holdfast.agent.postgres.replication;
 
-import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.JsonFile;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.postgres.process.LocalServer;
 import dev.holdfast.agent.postgres.process.PostgresClient;
 import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.postgres.wal.TimelineHistory;
-import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.postgres.DivergedWal;
 import dev.holdfast.model.postgres.DivergedWal.Extent;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.FencingToken;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Measures and records the WAL that a server has beyond the timeline history that replaces its own. */
 public final class DivergedWalTracker {
 
     private static final Logger log = LoggerFactory.getLogger(DivergedWalTracker.class);
-
-    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     /**
      * After an outage, the controller looks for the entry of its epoch. More replacements than this are unlikely before
@@ -38,12 +32,12 @@ public final class DivergedWalTracker {
     /** In characters. Every report includes all entries, and tools can be verbose. The log has the full text. */
     private static final int MAX_METHOD_LENGTH = 500;
 
-    private final Path file;
+    private final JsonFile<DivergedWal[]> file;
     private final LocalServer local;
 
     /** Stores the most recent entries in the file, which must be outside the data directory. */
     public DivergedWalTracker(Path file, LocalServer local) {
-        this.file = file;
+        this.file = new JsonFile<>(file, DivergedWal[].class);
         this.local = local;
     }
 
@@ -141,19 +135,17 @@ public final class DivergedWalTracker {
     /** Returns the stored entries, oldest first. */
     public List<DivergedWal> recentDivergences() throws PostgresException {
         try {
-            return Files.exists(file)
-                    ? List.of(JSON.readValue(Files.readString(file), DivergedWal[].class))
-                    : List.of();
-        } catch (IOException | JacksonException e) {
-            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+            return file.read().map(List::of).orElse(List.of());
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + file.path() + ": " + e.getMessage(), e);
         }
     }
 
     private void save(List<DivergedWal> wals) throws PostgresException {
         try {
-            DurableFile.write(file, JSON.writeValueAsString(wals));
+            file.write(wals.toArray(DivergedWal[]::new));
         } catch (IOException e) {
-            throw new PostgresException("Cannot write " + file + ": " + e.getMessage(), e);
+            throw new PostgresException("Cannot write " + file.path() + ": " + e.getMessage(), e);
         }
     }
 }

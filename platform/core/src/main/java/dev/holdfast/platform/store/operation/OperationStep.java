@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.operation;
 
+import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param detail a human-readable status
  */
 public record OperationStep(
-        String id,
+        @Identity String id,
         String kind,
         Optional<NodeId> node,
         Map<String, Object> parameters,

@@ -36,7 +36,6 @@ class ClusterPrimaryRow {
     String scheduled;
 
     @ColumnTransformer(write = "cast(? as jsonb)")
-    @Nullable
     String hooks;
 
     long version;
@@ -44,12 +43,17 @@ class ClusterPrimaryRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ClusterPrimaryRow() {}
 
-    ClusterPrimaryRow(ClusterPrimary primary) {
+    ClusterPrimaryRow(ClusterPrimary primary, Optional<ClusterPrimaryRow> stored) {
         this.cluster = primary.cluster().value();
-        this.record = ColumnCodec.write(primary.record());
-        this.paused = primary.paused().map(ColumnCodec::write).orElse(null);
-        this.scheduled = primary.scheduled().map(ColumnCodec::write).orElse(null);
-        this.hooks = primary.hooks().equals(HookRuns.NONE) ? null : ColumnCodec.write(primary.hooks());
+        this.record = ColumnCodec.rewrite(stored.map(row -> row.record), primary.record(), PrimaryRecord.class);
+        this.paused = primary.paused()
+                .map(pause -> ColumnCodec.rewrite(stored.map(row -> row.paused), pause, ClusterPrimary.Pause.class))
+                .orElse(null);
+        this.scheduled = primary.scheduled()
+                .map(switchover ->
+                        ColumnCodec.rewrite(stored.map(row -> row.scheduled), switchover, ScheduledSwitchover.class))
+                .orElse(null);
+        this.hooks = ColumnCodec.rewrite(stored.map(row -> row.hooks), primary.hooks(), HookRuns.class);
         this.version = primary.version().value();
     }
 
@@ -59,7 +63,7 @@ class ClusterPrimaryRow {
                 ColumnCodec.read(record, PrimaryRecord.class),
                 Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
                 Optional.ofNullable(scheduled).map(json -> ColumnCodec.read(json, ScheduledSwitchover.class)),
-                hooks == null ? HookRuns.NONE : ColumnCodec.read(hooks, HookRuns.class),
+                ColumnCodec.read(hooks, HookRuns.class),
                 new Revision(version));
     }
 

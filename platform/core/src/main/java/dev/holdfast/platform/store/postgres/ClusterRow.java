@@ -8,6 +8,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.springframework.data.repository.Repository;
 
@@ -26,9 +27,10 @@ class ClusterRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ClusterRow() {}
 
-    ClusterRow(Cluster cluster, ColumnCipher cipher) {
+    ClusterRow(Cluster cluster, Optional<ClusterRow> stored, ColumnCipher cipher) {
         this.id = cluster.id().value();
-        this.settings = cipher.encrypt(ColumnCodec.write(cluster.settings()));
+        this.settings = cipher.encrypt(ColumnCodec.rewrite(
+                stored.map(row -> cipher.decrypt(row.settings)), cluster.settings(), ClusterSettings.class));
         this.version = cluster.version().value();
     }
 

@@ -36,7 +36,6 @@ class ClusterSparesRow {
 
     @Column(name = "pending_work")
     @ColumnTransformer(write = "cast(? as jsonb)")
-    @Nullable
     String pendingWork;
 
     long version;
@@ -44,14 +43,19 @@ class ClusterSparesRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ClusterSparesRow() {}
 
-    ClusterSparesRow(ClusterSpares spares) {
+    ClusterSparesRow(ClusterSpares spares, Optional<ClusterSparesRow> stored) {
         this.cluster = spares.cluster().value();
         this.epoch = spares.epoch();
-        this.active = ColumnCodec.write(spares.active());
+        this.active = ColumnCodec.rewrite(
+                stored.map(row -> row.active),
+                spares.active().toArray(ClusterSpares.Activation[]::new),
+                ClusterSpares.Activation[].class);
         this.shortfall = spares.shortfall();
-        this.paused = spares.paused().map(ColumnCodec::write).orElse(null);
+        this.paused = spares.paused()
+                .map(pause -> ColumnCodec.rewrite(stored.map(row -> row.paused), pause, ClusterPrimary.Pause.class))
+                .orElse(null);
         this.pendingWork =
-                spares.pendingWork().equals(PendingSpareWork.NONE) ? null : ColumnCodec.write(spares.pendingWork());
+                ColumnCodec.rewrite(stored.map(row -> row.pendingWork), spares.pendingWork(), PendingSpareWork.class);
         this.version = spares.version().value();
     }
 
@@ -62,7 +66,7 @@ class ClusterSparesRow {
                 List.of(ColumnCodec.read(active, ClusterSpares.Activation[].class)),
                 shortfall,
                 Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
-                pendingWork == null ? PendingSpareWork.NONE : ColumnCodec.read(pendingWork, PendingSpareWork.class),
+                ColumnCodec.read(pendingWork, PendingSpareWork.class),
                 new Revision(version));
     }
 

@@ -1,9 +1,11 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.api.json.DocumentRewriter;
 import dev.holdfast.api.json.HoldfastJson;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -15,6 +17,8 @@ final class ColumnCodec {
 
     private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
+    private static final DocumentRewriter REWRITER = new DocumentRewriter(JSON);
+
     private static final TypeReference<Map<String, String>> LABELS = new TypeReference<>() {};
 
     private static final TypeReference<Map<String, Object>> VALUES = new TypeReference<>() {};
@@ -23,6 +27,11 @@ final class ColumnCodec {
 
     static String write(Object document) {
         return JSON.writeValueAsString(document);
+    }
+
+    /** Returns the document that replaces {@code stored}, with the fields that only a later version knows. */
+    static <T> String rewrite(Optional<String> stored, T document, Class<T> type) {
+        return stored.map(json -> REWRITER.rewrite(json, document, type)).orElseGet(() -> write(document));
     }
 
     static Map<String, String> readLabels(String json) {

@@ -65,7 +65,7 @@ class NodeRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     NodeRow() {}
 
-    NodeRow(Node node) {
+    NodeRow(Node node, Optional<NodeRow> stored) {
         this.id = node.id().value();
         this.cluster = node.cluster().value();
         this.region = node.region().value();
@@ -73,7 +73,7 @@ class NodeRow {
         this.host = node.address().host();
         this.port = node.address().port();
         this.weight = node.weight();
-        this.failover = ColumnCodec.write(node.failover());
+        this.failover = ColumnCodec.rewrite(stored.map(row -> row.failover), node.failover(), FailoverTraits.class);
         this.labels = ColumnCodec.write(node.labels());
         this.adminState = node.adminState();
         this.synchronizedIn = node.synchronizedIn().orElse(null);

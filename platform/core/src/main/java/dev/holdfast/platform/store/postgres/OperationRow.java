@@ -80,7 +80,7 @@ class OperationRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     OperationRow() {}
 
-    OperationRow(Operation operation, ColumnCipher cipher) {
+    OperationRow(Operation operation, Optional<OperationRow> stored, ColumnCipher cipher) {
         this.id = operation.id().value();
         this.type = operation.type();
         this.subjectKind = operation.subject().kind();
@@ -90,7 +90,10 @@ class OperationRow {
         this.node = operation.subject().node().map(NodeId::value).orElse(null);
         this.state = operation.state();
         this.parameters = cipher.encrypt(ColumnCodec.write(operation.parameters()));
-        this.steps = cipher.encrypt(ColumnCodec.write(operation.steps()));
+        this.steps = cipher.encrypt(ColumnCodec.rewrite(
+                stored.map(row -> cipher.decrypt(row.steps)),
+                operation.steps().toArray(OperationStep[]::new),
+                OperationStep[].class));
         this.startedBy = operation.startedBy();
         this.startedAt = ColumnCodec.truncateToMicros(operation.startedAt());
         this.endedAt = operation.endedAt().map(ColumnCodec::truncateToMicros).orElse(null);

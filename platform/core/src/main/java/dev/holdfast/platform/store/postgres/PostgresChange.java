@@ -171,9 +171,9 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public Cluster put(Cluster cluster) {
-        Optional<Cluster> stored = cluster(cluster.id());
-        requireVersion("cluster " + cluster.id(), stored.map(Cluster::version), cluster.version());
-        ClusterRow row = new ClusterRow(cluster.withVersion(latest), cipher);
+        Optional<ClusterRow> stored = find(ClusterRow.class, cluster.id().value());
+        requireVersion("cluster " + cluster.id(), stored.map(old -> new Revision(old.version)), cluster.version());
+        ClusterRow row = new ClusterRow(cluster.withVersion(latest), stored, cipher);
         write(stored.isPresent(), row);
         return row.toCluster(cipher);
     }
@@ -186,24 +186,24 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public Node put(Node node) {
-        Optional<Node> stored = node(node.id());
-        requireVersion("node " + node.id(), stored.map(Node::version), node.version());
-        NodeRow row = new NodeRow(node.withVersion(latest));
+        Optional<NodeRow> stored = find(NodeRow.class, node.id().value());
+        requireVersion("node " + node.id(), stored.map(old -> new Revision(old.version)), node.version());
+        NodeRow row = new NodeRow(node.withVersion(latest), stored);
         write(stored.isPresent(), row);
         return row.toNode();
     }
 
     @Override
     public List<Node> putNodes(Collection<Node> nodes) {
-        Map<String, Revision> stored = versions(jdbc.sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
-                .param("ids", toIdArray(nodes.stream().map(Node::id).toList())));
+        Map<String, NodeRow> stored = new HashMap<>();
+        tables.nodes()
+                .findByIds(toIdArray(nodes.stream().map(Node::id).toList()))
+                .forEach(row -> stored.put(row.id, row));
         List<NodeRow> next = new ArrayList<>();
         for (Node node : nodes) {
-            requireVersion(
-                    "node " + node.id(),
-                    Optional.ofNullable(stored.get(node.id().value())),
-                    node.version());
-            next.add(new NodeRow(node.withVersion(latest)));
+            Optional<NodeRow> old = Optional.ofNullable(stored.get(node.id().value()));
+            requireVersion("node " + node.id(), old.map(row -> new Revision(row.version)), node.version());
+            next.add(new NodeRow(node.withVersion(latest), old));
         }
         checkDeadline();
         // Use a single statement: writing the largest cluster row by row would hold the lock for seconds.
@@ -229,12 +229,15 @@ final class PostgresChange extends PostgresView implements StateChange {
         return next.stream().map(NodeRow::toNode).toList();
     }
 
-    private static Map<String, Revision> versions(JdbcClient.StatementSpec idsAndVersions) {
-        Map<String, Revision> versions = new HashMap<>();
-        idsAndVersions.query((ResultSet row) -> {
-            versions.put(row.getString("id"), new Revision(row.getLong("version")));
+    private record StoredDocument(Revision version, String json) {}
+
+    /** Runs a query for an ID, a version and a document. */
+    private static Map<String, StoredDocument> documentsById(JdbcClient.StatementSpec query) {
+        Map<String, StoredDocument> documents = new HashMap<>();
+        query.query((ResultSet row) -> {
+            documents.put(row.getString(1), new StoredDocument(new Revision(row.getLong(2)), row.getString(3)));
         });
-        return versions;
+        return documents;
     }
 
     /** Returns one value of each row as an array, which is a single bind parameter. */
@@ -271,18 +274,21 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public ClusterPrimary put(ClusterPrimary primary) {
-        Optional<ClusterPrimary> stored = primary(primary.cluster());
-        requireVersion("primary of " + primary.cluster(), stored.map(ClusterPrimary::version), primary.version());
-        ClusterPrimaryRow row = new ClusterPrimaryRow(primary.withVersion(latest));
+        Optional<ClusterPrimaryRow> stored =
+                find(ClusterPrimaryRow.class, primary.cluster().value());
+        requireVersion(
+                "primary of " + primary.cluster(), stored.map(old -> new Revision(old.version)), primary.version());
+        ClusterPrimaryRow row = new ClusterPrimaryRow(primary.withVersion(latest), stored);
         write(stored.isPresent(), row);
         return row.toPrimary();
     }
 
     @Override
     public ClusterSpares put(ClusterSpares spares) {
-        Optional<ClusterSpares> stored = spares(spares.cluster());
-        requireVersion("spares of " + spares.cluster(), stored.map(ClusterSpares::version), spares.version());
-        ClusterSparesRow row = new ClusterSparesRow(spares.withVersion(latest));
+        Optional<ClusterSparesRow> stored =
+                find(ClusterSparesRow.class, spares.cluster().value());
+        requireVersion("spares of " + spares.cluster(), stored.map(old -> new Revision(old.version)), spares.version());
+        ClusterSparesRow row = new ClusterSparesRow(spares.withVersion(latest), stored);
         write(stored.isPresent(), row);
         return row.toSpares();
     }
@@ -320,15 +326,17 @@ final class PostgresChange extends PostgresView implements StateChange {
             return List.of();
         }
         @Nullable String[] ids = column(controls, control -> control.id().value());
-        Map<String, Revision> stored = versions(jdbc.sql("SELECT id, version FROM routing_control WHERE id = ANY(:ids)")
-                .param("ids", ids));
+        Map<String, StoredDocument> stored =
+                documentsById(jdbc.sql("SELECT id, version, control FROM routing_control WHERE id = ANY(:ids)")
+                        .param("ids", ids));
         List<RoutingControl> next = new ArrayList<>();
+        List<String> documents = new ArrayList<>();
         for (RoutingControl control : controls) {
-            requireVersion(
-                    "routing control " + control.id(),
-                    Optional.ofNullable(stored.get(control.id().value())),
-                    control.version());
+            Optional<StoredDocument> old =
+                    Optional.ofNullable(stored.get(control.id().value()));
+            requireVersion("routing control " + control.id(), old.map(StoredDocument::version), control.version());
             next.add(control.withVersion(latest));
+            documents.add(ColumnCodec.rewrite(old.map(StoredDocument::json), next.getLast(), RoutingControl.class));
         }
         checkDeadline();
         jdbc.sql("""
@@ -347,7 +355,7 @@ final class PostgresChange extends PostgresView implements StateChange {
                                         .cluster()
                                         .map(ClusterId::value)
                                         .orElse(null)))
-                .param("control", column(next, ColumnCodec::write))
+                .param("control", documents.toArray(String[]::new))
                 .update();
         return next;
     }
@@ -359,22 +367,22 @@ final class PostgresChange extends PostgresView implements StateChange {
         }
         @Nullable
         String[] keys = column(resources, resource -> type.idOf(resource).key());
-        Map<String, Revision> stored =
-                versions(jdbc.sql("SELECT key AS id, version FROM resource WHERE kind = :kind AND key = ANY(:keys)")
+        Map<String, StoredDocument> stored = documentsById(
+                jdbc.sql("SELECT key, version, document FROM resource WHERE kind = :kind AND key = ANY(:keys)")
                         .param("kind", type.kind())
                         .param("keys", keys));
         List<T> next = new ArrayList<>();
+        List<ResourceRow> rows = new ArrayList<>();
         for (T resource : resources) {
             ResourceType.Id id = type.idOf(resource);
+            Optional<StoredDocument> old = Optional.ofNullable(stored.get(id.key()));
             requireVersion(
                     id.toString(),
-                    Optional.ofNullable(stored.get(id.key())),
+                    old.map(StoredDocument::version),
                     type.version().apply(resource));
             next.add(type.withVersion().apply(resource, latest));
+            rows.add(new ResourceRow(type, next.getLast(), old.map(StoredDocument::json), cipher));
         }
-        List<ResourceRow> rows = next.stream()
-                .map(resource -> new ResourceRow(type, resource, cipher))
-                .toList();
         checkDeadline();
         jdbc.sql("""
                     INSERT INTO resource (kind, version, key, cluster_id, region_id, parent_kind, parent_key, document)
@@ -439,15 +447,16 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public Operation put(Operation operation) {
-        Optional<Operation> stored = operation(operation.id());
-        requireVersion("operation " + operation.id(), stored.map(Operation::version), operation.version());
+        Optional<OperationRow> stored = find(OperationRow.class, operation.id().value());
+        requireVersion(
+                "operation " + operation.id(), stored.map(old -> new Revision(old.version)), operation.version());
         // Changes are serialized, so no other operation can take a lock after this check.
-        if (!stored.map(Operation::locks).equals(Optional.of(operation.locks()))
+        if (!stored.map(old -> old.toOperation(cipher).locks()).equals(Optional.of(operation.locks()))
                 && activeOperations().stream()
                         .anyMatch(other -> !other.id().equals(operation.id()) && operation.holdsAny(other.locks()))) {
             throw new IllegalStateException("another operation holds one of the locks " + operation.locks());
         }
-        OperationRow row = new OperationRow(operation.withVersion(latest), cipher);
+        OperationRow row = new OperationRow(operation.withVersion(latest), stored, cipher);
         write(stored.isPresent(), row);
         return row.toOperation(cipher);
     }

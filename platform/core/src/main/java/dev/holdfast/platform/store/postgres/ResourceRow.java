@@ -49,14 +49,15 @@ class ResourceRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ResourceRow() {}
 
-    <T> ResourceRow(ResourceType<T> type, T value, ColumnCipher cipher) {
+    <T> ResourceRow(ResourceType<T> type, T value, Optional<String> storedDocument, ColumnCipher cipher) {
         Optional<ResourceType.Id> parent = type.parent().apply(value);
         this.id = Key.of(type.idOf(value));
         this.cluster = type.cluster().apply(value).map(ClusterId::value).orElse(null);
         this.region = type.region().apply(value).map(RegionId::value).orElse(null);
         this.parentKind = parent.map(ResourceType.Id::kind).orElse(null);
         this.parentKey = parent.map(ResourceType.Id::key).orElse(null);
-        this.document = cipher.encrypt(ColumnCodec.write(value));
+        this.document =
+                cipher.encrypt(ColumnCodec.rewrite(storedDocument.map(cipher::decrypt), value, type.javaType()));
         this.version = type.version().apply(value).value();
     }
 
