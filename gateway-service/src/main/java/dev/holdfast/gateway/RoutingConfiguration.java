@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
@@ -21,7 +22,6 @@ import dev.holdfast.gateway.snapshot.SnapshotFile;
 import dev.holdfast.gateway.snapshot.SnapshotWriter;
 import dev.holdfast.gateway.tcp.TcpProxy;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.discovery.ServiceDirectory;
 import dev.holdfast.platform.discovery.ServiceId;
@@ -137,7 +137,7 @@ class RoutingConfiguration {
             TcpProxy tcp,
             SnapshotWriter snapshotWriter,
             MeterRegistry meters) {
-        ClusterState start = updater.startFrom(file.read());
+        RoutingState start = updater.startFrom(file.read());
         tcp.accept(start);
         String id = environment.getProperty("HOSTNAME", "gateway-service") + "-" + UUID.randomUUID();
         ThreadFactory threads =

@@ -1,27 +1,27 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.hints.HintSender;
-import dev.holdfast.gateway.routing.RoutedCluster;
+import dev.holdfast.gateway.routing.ClusterNodes;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.snapshot.SnapshotFile.Snapshot;
-import dev.holdfast.model.state.ClusterState;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies each cluster state to the routing table, and notifies the holders of per-node or per-cluster state. */
-final class RoutingTableUpdater implements Consumer<ClusterState> {
+/** Applies each routing state to the routing table, and notifies the holders of per-node or per-routing state. */
+final class RoutingTableUpdater implements Consumer<RoutingState> {
 
     private static final Logger log = LoggerFactory.getLogger(RoutingTableUpdater.class);
 
-    private final UnaryOperator<ClusterState> routingState;
+    private final UnaryOperator<RoutingState> routingState;
     private final RoutingTableHolder table;
     private final OutlierDetector outlierDetector;
     private final NodeStatsRegistry nodes;
@@ -29,9 +29,9 @@ final class RoutingTableUpdater implements Consumer<ClusterState> {
     private final GatewayMeters meters;
     private final HintSender hints;
 
-    /** @param routingState maps the stored state to the state that this gateway uses for routing */
+    /** @param routingState maps the received state to the state that this gateway uses for routing */
     RoutingTableUpdater(
-            UnaryOperator<ClusterState> routingState,
+            UnaryOperator<RoutingState> routingState,
             RoutingTableHolder table,
             OutlierDetector outlierDetector,
             NodeStatsRegistry nodes,
@@ -48,7 +48,7 @@ final class RoutingTableUpdater implements Consumer<ClusterState> {
     }
 
     /** Applies the snapshot, if there is one, and returns the initial state. */
-    ClusterState startFrom(Optional<Snapshot> snapshot) {
+    RoutingState startFrom(Optional<Snapshot> snapshot) {
         snapshot.ifPresent(stored -> {
             log.info(
                     "Routing by the snapshot written at {} (revision {}) until a control service responds",
@@ -56,11 +56,11 @@ final class RoutingTableUpdater implements Consumer<ClusterState> {
                     stored.state().revision());
             accept(stored.state());
         });
-        return snapshot.map(Snapshot::state).orElse(ClusterState.EMPTY);
+        return snapshot.map(Snapshot::state).orElse(RoutingState.EMPTY);
     }
 
     @Override
-    public void accept(ClusterState state) {
+    public void accept(RoutingState state) {
         RoutingTable before = table.update(routingState.apply(state));
         RoutingTable now = table.get();
         outlierDetector.onTableChanged(before, now);
@@ -70,8 +70,8 @@ final class RoutingTableUpdater implements Consumer<ClusterState> {
         });
         registry.onTableChanged(now);
         before.clusters().stream()
-                .map(RoutedCluster::id)
-                .filter(cluster -> now.cluster(cluster) == null)
+                .map(ClusterNodes::id)
+                .filter(cluster -> now.nodesOf(cluster) == null)
                 .forEach(meters::remove);
     }
 }

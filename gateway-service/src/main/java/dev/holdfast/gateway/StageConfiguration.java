@@ -1,5 +1,6 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.cache.CacheLimits;
 import dev.holdfast.gateway.cache.ResponseCache;
@@ -9,7 +10,6 @@ import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.settings.GatewaySettings;
 import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.stage.StageClocks;
-import dev.holdfast.model.state.ClusterState;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
@@ -53,7 +53,7 @@ public class StageConfiguration {
     }
 
     /** Holds the lock so that the initial state cannot overwrite a newer state that arrives concurrently. */
-    private static <F extends Consumer<ClusterState>> F subscribe(RoutingFeedClient feed, F listener) {
+    private static <F extends Consumer<RoutingState>> F subscribe(RoutingFeedClient feed, F listener) {
         feed.onChange(listener);
         synchronized (listener) {
             listener.accept(feed.state());

@@ -1,12 +1,25 @@
 package dev.holdfast.gateway;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.policy.Listeners;
+import dev.holdfast.model.postgres.Digest;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.ClusterDependencies;
+import dev.holdfast.model.topology.NodePhase;
+import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.gateway", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -22,6 +35,7 @@ class ArchitectureTest {
                     "java..",
                     "org.jspecify..",
                     "dev.holdfast.model..",
+                    "dev.holdfast.api.feed",
                     "dev.holdfast.gateway.routing",
                     "dev.holdfast.gateway.retry");
 
@@ -51,7 +65,12 @@ class ArchitectureTest {
             .haveSimpleName("NodeConcurrencyLimit")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "org.jspecify..", "dev.holdfast.model..", "dev.holdfast.gateway..");
+            .resideInAnyPackage(
+                    "java..",
+                    "org.jspecify..",
+                    "dev.holdfast.model..",
+                    "dev.holdfast.api.feed",
+                    "dev.holdfast.gateway..");
 
     @ArchTest
     static final ArchRule tcpRoutesArePure = ArchitectureRules.hasNoSideEffects("dev.holdfast.gateway.tcp.route");
@@ -88,6 +107,25 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.holdfast.gateway.control..");
+
+    /** The types of the model that gateways use whole. Everything else reaches them in the records of the feed. */
+    private static final DescribedPredicate<JavaClass> VALUE_TYPES = resideInAnyPackage(
+                    "dev.holdfast.model.id", "dev.holdfast.model.network", "dev.holdfast.model.traffic")
+            .or(belongToAnyOf(
+                    AdminState.class,
+                    ClusterDependencies.class,
+                    Digest.class,
+                    FencingToken.class,
+                    HealthStatus.class,
+                    Listeners.class,
+                    NodePhase.class,
+                    NodeRole.class));
+
+    @ArchTest
+    static final ArchRule usesNoStoredResource = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("dev.holdfast.model..").and(not(VALUE_TYPES)))
+            .because("gateways know only the records of the routing feed (ADR 58)");
 
     @ArchTest
     static final ArchRule doesNotDependOnOtherServices = ArchitectureRules.importsNoOtherServiceThan("gateway");

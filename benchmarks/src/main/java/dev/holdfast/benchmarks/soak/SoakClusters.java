@@ -7,6 +7,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -97,7 +98,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
 
     /** Declares a cluster that looks like PostgreSQL to the gateway, which relays bytes without parsing them. */
     private void declareLedger(Endpoint database, int port) {
-        PostgresSettings.Listeners listeners = new PostgresSettings.Listeners(
+        Listeners listeners = new Listeners(
                 Optional.of(port),
                 Optional.empty(),
                 Duration.ofSeconds(30),

@@ -21,6 +21,7 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -93,7 +94,7 @@ final class FakeClusters {
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(POLICY, PostgresSettings.Listeners.NONE)),
+                Optional.of(new PostgresSettings(POLICY, Listeners.NONE)),
                 Optional.empty());
         putHealthyNodes(cluster);
         return cluster;
@@ -161,7 +162,7 @@ final class FakeClusters {
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(POLICY, PostgresSettings.Listeners.NONE, parameters)),
+                Optional.of(new PostgresSettings(POLICY, Listeners.NONE, parameters)),
                 Optional.empty());
     }
 
@@ -170,7 +171,7 @@ final class FakeClusters {
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(POLICY, PostgresSettings.Listeners.NONE, Map.of(), backup, bootstrap)),
+                Optional.of(new PostgresSettings(POLICY, Listeners.NONE, Map.of(), backup, bootstrap)),
                 Optional.empty());
     }
 
@@ -186,7 +187,7 @@ final class FakeClusters {
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(policy, PostgresSettings.Listeners.NONE)),
+                Optional.of(new PostgresSettings(policy, Listeners.NONE)),
                 Optional.empty());
     }
 
@@ -198,7 +199,7 @@ final class FakeClusters {
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(policy, PostgresSettings.Listeners.NONE)),
+                Optional.of(new PostgresSettings(policy, Listeners.NONE)),
                 Optional.empty());
     }
 
@@ -218,7 +219,7 @@ final class FakeClusters {
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(policy, PostgresSettings.Listeners.NONE)),
+                Optional.of(new PostgresSettings(policy, Listeners.NONE)),
                 Optional.empty());
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.api.gateway.GatewayTrafficView.Forwarded;
 import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.routing.ClusterNodes;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
@@ -101,7 +102,7 @@ public final class NodeStatsRegistry implements NodeActivity {
                 .mapToInt(NodeStats::outstanding)
                 .sum();
         int open = connections.applyAsInt(node);
-        RoutedCluster cluster = current.clusterOf(node);
+        ClusterNodes cluster = current.clusterOf(node);
         Target target = cluster == null ? null : cluster.serving(node);
         Optional<Instant> ejectedUntil = cluster == null
                 ? Optional.empty()
@@ -118,7 +119,7 @@ public final class NodeStatsRegistry implements NodeActivity {
 
     @Override
     public List<NodeTrafficView> trafficByNode(ClusterId id) {
-        RoutedCluster cluster = table.get().cluster(id);
+        ClusterNodes cluster = table.get().nodesOf(id);
         return cluster == null
                 ? List.of()
                 : cluster.nodes().stream().sorted().map(this::trafficOf).toList();

@@ -1,5 +1,7 @@
 package dev.holdfast.gateway.cache;
 
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.client.ClientAddress;
 import dev.holdfast.gateway.client.TrustedAddresses;
@@ -12,7 +14,6 @@ import dev.holdfast.gateway.stage.OriginalRequest;
 import dev.holdfast.gateway.stage.StageClocks;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.traffic.CacheSettings;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -30,7 +31,7 @@ import reactor.core.publisher.Mono;
  * Serves cacheable responses for clusters that enable caching. Storing adds no delay: a response is streamed to the
  * client while it is copied.
  */
-public final class ResponseCache implements ForwardingStage, Consumer<ClusterState> {
+public final class ResponseCache implements ForwardingStage, Consumer<RoutingState> {
 
     private final CacheStore store;
     private final RequestCoalescer coalescer;
@@ -66,11 +67,14 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
 
     /** Removes purged entries and the entries of deleted clusters. */
     @Override
-    public synchronized void accept(ClusterState state) {
+    public synchronized void accept(RoutingState state) {
         Map<ClusterId, Revision> before = purgeRevisions;
         Map<ClusterId, Revision> now = new HashMap<>();
-        state.clusters()
-                .forEach((id, snapshot) -> now.put(id, snapshot.cachePurge().orElse(Revision.NONE)));
+        state.clusters().forEach((id, cluster) -> {
+            if (cluster.routing() instanceof HttpRouting http) {
+                now.put(id, http.cachePurged());
+            }
+        });
         purgeRevisions = Map.copyOf(now);
         before.forEach((id, purge) -> {
             if (!purge.equals(now.get(id))) {

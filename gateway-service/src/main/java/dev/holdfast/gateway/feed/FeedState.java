@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.feed;
 
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,10 +16,10 @@ import java.util.function.LongSupplier;
 final class FeedState {
 
     /** The complete state after the last update from one replica. */
-    record Position(String stream, ClusterState state) {
+    record Position(String stream, RoutingState state) {
 
         /** The position from which a poll receives a snapshot. */
-        static final Position START = new Position("", ClusterState.EMPTY);
+        static final Position START = new Position("", RoutingState.EMPTY);
     }
 
     /** How long the sources have to confirm the applied state before a single source can roll it back. */
@@ -27,12 +27,12 @@ final class FeedState {
 
     private final Map<URI, Position> positions = new HashMap<>();
     private final LongSupplier nanoClock;
-    private ClusterState applied;
+    private RoutingState applied;
 
     /** When a source was first behind the applied state; empty if a source has confirmed that state since. */
     private OptionalLong disputedAtNanos = OptionalLong.empty();
 
-    FeedState(ClusterState initial, LongSupplier nanoClock) {
+    FeedState(RoutingState initial, LongSupplier nanoClock) {
         this.applied = initial;
         this.nanoClock = nanoClock;
     }
@@ -50,9 +50,9 @@ final class FeedState {
      *
      * @param appliedAtPoll the state that the gateway routed by when it sent the poll
      */
-    Optional<ClusterState> accept(URI source, RoutingUpdate update, ClusterState appliedAtPoll) {
-        ClusterState previous = position(source).state();
-        ClusterState received = merge(update.snapshot() ? ClusterState.EMPTY : previous, update);
+    Optional<RoutingState> accept(URI source, RoutingUpdate update, RoutingState appliedAtPoll) {
+        RoutingState previous = position(source).state();
+        RoutingState received = merge(update.snapshot() ? RoutingState.EMPTY : previous, update);
         positions.put(source, new Position(update.stream(), received));
         if (received.revision().isAfter(applied.revision())) {
             return apply(received);
@@ -79,25 +79,25 @@ final class FeedState {
         return Optional.empty();
     }
 
-    private Optional<ClusterState> apply(ClusterState received) {
+    private Optional<RoutingState> apply(RoutingState received) {
         applied = received;
         disputedAtNanos = OptionalLong.empty();
         return Optional.of(received);
     }
 
     /** A replica may have checked its snapshot against a former primary of the store. */
-    private boolean isContradicted(ClusterState older) {
+    private boolean isContradicted(RoutingState older) {
         return positions.values().stream()
                 .map(Position::state)
                 .anyMatch(other -> other.revision().isAfter(older.revision()) || other.equals(applied));
     }
 
-    private ClusterState merge(ClusterState base, RoutingUpdate update) {
-        Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(base.clusters());
+    private RoutingState merge(RoutingState base, RoutingUpdate update) {
+        Map<ClusterId, FeedCluster> clusters = new HashMap<>(base.clusters());
         clusters.keySet().removeAll(update.deleted());
         update.state().clusters().forEach((id, cluster) -> {
             // Sharing equal clusters between the sources saves memory and makes later comparisons cheap.
-            ClusterSnapshot known = applied.clusters().getOrDefault(id, cluster);
+            FeedCluster known = applied.clusters().getOrDefault(id, cluster);
             clusters.put(id, known.equals(cluster) ? known : cluster);
         });
         return update.state().withClusters(clusters);

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.feed;
 
-import dev.holdfast.api.RoutingPoll;
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.RoutingPoll;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.Credentials;

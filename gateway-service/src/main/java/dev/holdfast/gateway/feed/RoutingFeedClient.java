@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.feed;
 
-import dev.holdfast.api.RoutingPoll;
-import dev.holdfast.api.RoutingUpdate;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.api.feed.RoutingPoll;
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.feed.RoutingUpdate;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -46,9 +46,9 @@ public final class RoutingFeedClient implements AutoCloseable {
     private final FeedTransport transport;
     private final ThreadFactory threads;
     private final LongSupplier nanoClock;
-    private final List<Consumer<ClusterState>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<RoutingState>> listeners = new CopyOnWriteArrayList<>();
     private final Set<URI> connected = ConcurrentHashMap.newKeySet();
-    private volatile ClusterState state;
+    private volatile RoutingState state;
     private volatile Optional<Instant> observersSilentSince = Optional.empty();
 
     // Guarded by this.
@@ -64,13 +64,13 @@ public final class RoutingFeedClient implements AutoCloseable {
      * Creates the client.
      *
      * @param gatewayId identifies this gateway in acknowledgments
-     * @param initial the snapshot from disk, or {@link ClusterState#EMPTY}
+     * @param initial the snapshot from disk, or {@link RoutingState#EMPTY}
      * @param threads creates one daemon thread per source, which may outlive {@link #close} by one poll
      */
     public RoutingFeedClient(
             String gatewayId,
             FeedTransport transport,
-            ClusterState initial,
+            RoutingState initial,
             ThreadFactory threads,
             LongSupplier nanoClock) {
         this.gatewayId = gatewayId;
@@ -82,7 +82,7 @@ public final class RoutingFeedClient implements AutoCloseable {
     }
 
     /** Adds a listener. It must return quickly, because no update is applied or acknowledged while it runs. */
-    public void onChange(Consumer<ClusterState> listener) {
+    public void onChange(Consumer<RoutingState> listener) {
         listeners.add(listener);
     }
 
@@ -93,7 +93,7 @@ public final class RoutingFeedClient implements AutoCloseable {
     }
 
     /** Returns the latest known state, which is the initial state until a replica has responded. */
-    public ClusterState state() {
+    public RoutingState state() {
         return state;
     }
 
@@ -160,7 +160,7 @@ public final class RoutingFeedClient implements AutoCloseable {
     }
 
     private void poll(URI source) throws IOException {
-        ClusterState applied;
+        RoutingState applied;
         FeedState.Position position;
         Duration timeout;
         synchronized (this) {
@@ -184,11 +184,11 @@ public final class RoutingFeedClient implements AutoCloseable {
     }
 
     /** Returns whether a new poll would be the same as the one that was sent with these values. */
-    private synchronized boolean isCurrent(URI source, FeedState.Position position, ClusterState applied) {
+    private synchronized boolean isCurrent(URI source, FeedState.Position position, RoutingState applied) {
         return !closed && state.equals(applied) && feed.position(source).equals(position);
     }
 
-    private synchronized void accept(URI source, RoutingUpdate update, ClusterState appliedAtPoll) {
+    private synchronized void accept(URI source, RoutingUpdate update, RoutingState appliedAtPoll) {
         if (closed) {
             return;
         }
@@ -205,12 +205,12 @@ public final class RoutingFeedClient implements AutoCloseable {
         }
     }
 
-    private void publish(ClusterState next) {
+    private void publish(RoutingState next) {
         if (!next.revision().isAfter(state.revision())) {
             log.warn("The store was rolled back; replacing revision {} with {}", state.revision(), next.revision());
         }
         state = next;
-        for (Consumer<ClusterState> listener : listeners) {
+        for (Consumer<RoutingState> listener : listeners) {
             try {
                 listener.accept(next);
             } catch (RuntimeException e) {

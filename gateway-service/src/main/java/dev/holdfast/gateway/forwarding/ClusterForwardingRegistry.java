@@ -5,7 +5,6 @@ import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.overload.AdmissionController;
 import dev.holdfast.gateway.retry.HedgeDelayEstimator;
 import dev.holdfast.gateway.retry.RetryBudget;
-import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.model.id.ClusterId;
 import java.util.Map;
@@ -36,10 +35,7 @@ public final class ClusterForwardingRegistry {
 
     /** Returns whether so few of the cluster's nodes are available that requests are spread over all of them. */
     public boolean isInPanic(ClusterId cluster) {
-        RoutedCluster routed = context.table().get().cluster(cluster);
-        // Panic mode does not apply to databases, whose connections go only to nodes that can serve them.
-        return routed != null
-                && routed.settings().postgresql().isEmpty()
+        return context.table().get().cluster(cluster) != null
                 && of(cluster).balancer().isInPanic();
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.forwarding;
 
+import dev.holdfast.api.feed.HttpRouting;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.accesslog.AccessLogEntry;
 import dev.holdfast.gateway.balancing.AttemptedNodes;
@@ -18,7 +19,6 @@ import dev.holdfast.gateway.transport.NodeConnection;
 import dev.holdfast.gateway.transport.ReadTimeout;
 import dev.holdfast.gateway.transport.ReadTimeoutConnection;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.NodeProtocol;
@@ -205,7 +205,7 @@ public final class ForwardedRequest {
         return match.cluster();
     }
 
-    ClusterSettings settings() {
+    HttpRouting settings() {
         return cluster().settings();
     }
 

@@ -2,9 +2,9 @@ package dev.holdfast.gateway.forwarding;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.holdfast.api.feed.HttpRouting;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.platform.tls.ClientBundles;
 import dev.holdfast.platform.tls.ClientBundles.ResolvedTls;
@@ -68,28 +68,28 @@ public final class ProtocolClients {
      *
      * @throws ProblemException if this gateway lacks the cluster's client certificate
      */
-    Clients of(ClusterSettings settings) {
+    Clients of(HttpRouting settings) {
         return of(settings, settings.protocol().isHttp2());
     }
 
-    private Clients of(ClusterSettings settings, boolean useHttp2) {
+    private Clients of(HttpRouting settings, boolean useHttp2) {
         if (!settings.protocol().usesTls()) {
             return useHttp2 ? http2 : http1;
         }
         try {
-            return secure.get(new TlsKey(bundles.resolve(settings.tls().orElse(NodeTls.DEFAULT)), useHttp2));
+            return secure.get(new TlsKey(bundles.resolve(settings.tls()), useHttp2));
         } catch (NoSuchSslBundleException e) {
             throw new ProblemException(ProblemCode.BAD_GATEWAY, "The cluster's " + e.getMessage() + ".");
         }
     }
 
     /** Returns the client for upgrade requests, which always use a new HTTP/1.1 connection. */
-    HttpClient forUpgrades(ClusterSettings settings) {
+    HttpClient forUpgrades(HttpRouting settings) {
         return of(settings, false).unpooled();
     }
 
     /** Returns a client that uses only the given private connections. */
-    HttpClient forPrivate(ClusterSettings settings, PrivateConnections privateConnections) {
+    HttpClient forPrivate(HttpRouting settings, PrivateConnections privateConnections) {
         var shared = of(settings).unpooled().configuration();
         HttpClient client = pool.pooledClient(privateConnections.pool()).protocol(shared.protocols());
         SslProvider tls = shared.sslProvider();

@@ -1,13 +1,11 @@
 package dev.holdfast.gateway.routing;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.Retries;
@@ -22,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the routing state of a global gateway, in which the regional gateways are the nodes of every cluster. Load
@@ -38,52 +36,39 @@ public final class GlobalGatewayStateMapper {
      * Replaces the nodes of each cluster that has routes with the nodes of {@code gateways}. The balancing and ejection
      * settings of {@code gateways} apply.
      */
-    public static ClusterState substituteRegionalGateways(ClusterState state, ClusterId gateways) {
-        Optional<ClusterSnapshot> known = Optional.ofNullable(state.clusters().get(gateways));
-        Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(state.clusters());
-        clusters.replaceAll((id, snapshot) -> {
-            if (isSubstituted(snapshot.cluster(), gateways)) {
-                return known.map(regional -> routeViaGateways(regional, snapshot))
-                        .orElseGet(() -> snapshot.withNodes(List.of()));
+    public static RoutingState substituteRegionalGateways(RoutingState state, ClusterId gateways) {
+        FeedCluster regional = state.clusters().get(gateways);
+        Map<ClusterId, FeedCluster> clusters = new HashMap<>(state.clusters());
+        clusters.replaceAll((_, cluster) -> {
+            if (!(cluster.routing() instanceof HttpRouting http)) {
+                return cluster;
             }
             // Routes to the gateway cluster itself would cause a loop.
-            return snapshot.cluster().settings().routes().isEmpty() ? snapshot : withRoutes(snapshot, List.of());
+            return isSubstituted(cluster, gateways)
+                    ? routeViaGateways(regional, cluster, http)
+                    : cluster.withRouting(http.withRoutes(List.of()));
         });
         return state.withClusters(clusters);
     }
 
     /** Returns whether {@link #substituteRegionalGateways} replaces the nodes of the cluster. */
-    public static boolean isSubstituted(Cluster cluster, ClusterId gateways) {
-        return !cluster.settings().routes().isEmpty() && !cluster.id().equals(gateways);
+    public static boolean isSubstituted(FeedCluster cluster, ClusterId gateways) {
+        return cluster.routing() instanceof HttpRouting http
+                && !http.routes().isEmpty()
+                && !cluster.id().equals(gateways);
     }
 
-    private static ClusterSnapshot withRoutes(ClusterSnapshot snapshot, List<Route> routes) {
-        Cluster cluster = snapshot.cluster();
-        return withCluster(
-                cluster.withSettings(
-                        cluster.settings().toBuilder().routes(routes).build()),
-                snapshot);
-    }
-
-    private static ClusterSnapshot withCluster(Cluster cluster, ClusterSnapshot snapshot) {
-        return new ClusterSnapshot(
-                cluster,
-                snapshot.nodes(),
-                snapshot.health(),
-                snapshot.primary(),
-                snapshot.spares(),
-                snapshot.cachePurge(),
-                snapshot.off());
-    }
-
-    /** Returns the cluster with its eligible regional gateways as nodes. */
-    private static ClusterSnapshot routeViaGateways(ClusterSnapshot gateways, ClusterSnapshot snapshot) {
-        // Omit the version, so that unrelated changes to the cluster do not invalidate its routing state.
-        Cluster cluster = new Cluster(
-                snapshot.cluster().id(),
-                globalSettings(gateways.cluster().settings(), snapshot.cluster()),
-                Revision.NONE);
-        return withCluster(cluster, gateways.withNodes(eligibleGateways(snapshot, gateways)));
+    /** Returns the cluster with its eligible regional gateways as nodes, or without nodes if none are declared. */
+    private static FeedCluster routeViaGateways(@Nullable FeedCluster gateways, FeedCluster cluster, HttpRouting http) {
+        if (gateways == null || !(gateways.routing() instanceof HttpRouting toGateways)) {
+            return cluster.withNodes(List.of());
+        }
+        // Starts from the gateways, so that changes to the cluster's own nodes do not invalidate its routing state.
+        return gateways.with()
+                .id(cluster.id())
+                .routing(globalSettings(toGateways, cluster.id(), http))
+                .nodes(eligibleGateways(cluster, gateways))
+                .build();
     }
 
     /**
@@ -91,13 +76,12 @@ public final class GlobalGatewayStateMapper {
      * cluster has serving nodes. If no region has a gateway in service, returns all gateways that are on, because one
      * may still respond.
      */
-    private static List<Node> eligibleGateways(ClusterSnapshot snapshot, ClusterSnapshot gateways) {
-        List<Node> enabled = gateways.nodes().stream()
-                .filter(gateway ->
-                        !gateways.isInDisabledRegion(gateway) && !snapshot.off().contains(gateway.region()))
+    private static List<FeedNode> eligibleGateways(FeedCluster cluster, FeedCluster gateways) {
+        List<FeedNode> enabled = gateways.nodes().stream()
+                .filter(gateway -> !gateways.isInDisabledRegion(gateway) && !cluster.isInDisabledRegion(gateway))
                 .toList();
-        Set<RegionId> withGateway = regionsOf(enabled, gateways::takesTraffic);
-        Set<RegionId> serving = new HashSet<>(regionsOf(snapshot.nodes(), snapshot::takesTraffic));
+        Set<RegionId> withGateway = servingRegions(enabled);
+        Set<RegionId> serving = new HashSet<>(servingRegions(cluster.nodes()));
         serving.retainAll(withGateway);
         Set<RegionId> chosen = serving.isEmpty() ? withGateway : serving;
         return chosen.isEmpty()
@@ -107,8 +91,11 @@ public final class GlobalGatewayStateMapper {
                         .toList();
     }
 
-    private static Set<RegionId> regionsOf(List<Node> nodes, Predicate<Node> predicate) {
-        return nodes.stream().filter(predicate).map(Node::region).collect(Collectors.toUnmodifiableSet());
+    private static Set<RegionId> servingRegions(List<FeedNode> nodes) {
+        return nodes.stream()
+                .filter(node -> node.traffic().takesTraffic())
+                .map(FeedNode::region)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Omits what the regional gateways apply. They match the route again, so they must get the original request. */
@@ -122,10 +109,9 @@ public final class GlobalGatewayStateMapper {
                 .build();
     }
 
-    private static ClusterSettings globalSettings(ClusterSettings gateways, Cluster upstream) {
-        ClusterSettings cluster = upstream.settings();
-        return gateways.toBuilder()
-                .balancing(globalBalancing(gateways.balancing(), upstream.id()))
+    private static HttpRouting globalSettings(HttpRouting gateways, ClusterId id, HttpRouting cluster) {
+        return gateways.with()
+                .balancing(globalBalancing(gateways.balancing(), id))
                 .routes(cluster.routes().stream()
                         .map(route -> globalRoute(route, cluster.retries()))
                         .toList())

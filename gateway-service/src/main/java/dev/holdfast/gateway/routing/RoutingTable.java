@@ -1,10 +1,11 @@
 package dev.holdfast.gateway.routing;
 
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.traffic.Route;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Maps requests to clusters, at one revision. A pure function of the {@link ClusterState}. */
+/** Maps requests to clusters, at one revision. A pure function of the {@link RoutingState}. */
 public final class RoutingTable {
 
     public static final RoutingTable EMPTY = new RoutingTable(
@@ -23,7 +24,7 @@ public final class RoutingTable {
 
     private final Revision revision;
     private final Map<RegionId, Integer> regionShares;
-    private final Map<ClusterId, RoutedCluster> clusters;
+    private final Map<ClusterId, ClusterNodes> clusters;
     private final Map<NodeId, ClusterId> clusterByNode;
     private final SortedMap<ClusterId, List<Route>> routes;
     private final RouteIndex index;
@@ -31,7 +32,7 @@ public final class RoutingTable {
     private RoutingTable(
             Revision revision,
             Map<RegionId, Integer> regionShares,
-            Map<ClusterId, RoutedCluster> clusters,
+            Map<ClusterId, ClusterNodes> clusters,
             Map<NodeId, ClusterId> clusterByNode,
             SortedMap<ClusterId, List<Route>> routes,
             RouteIndex index) {
@@ -44,24 +45,26 @@ public final class RoutingTable {
     }
 
     /** Builds the table for {@code state}. Reuses unchanged parts of {@code previous} without affecting the result. */
-    public static RoutingTable of(ClusterState state, RoutingTable previous) {
-        Map<ClusterId, RoutedCluster> clusters = new HashMap<>();
+    public static RoutingTable of(RoutingState state, RoutingTable previous) {
+        Map<ClusterId, ClusterNodes> clusters = new HashMap<>();
         SortedMap<ClusterId, List<Route>> routes = new TreeMap<>();
-        state.clusters().forEach((id, snapshot) -> {
-            RoutedCluster cached = previous.clusters.get(id);
-            clusters.put(id, cached != null && cached.isBuiltFrom(snapshot) ? cached : new RoutedCluster(snapshot));
-            routes.put(id, snapshot.cluster().settings().routes());
+        state.clusters().forEach((id, cluster) -> {
+            ClusterNodes cached = previous.clusters.get(id);
+            clusters.put(id, cached != null && cached.cluster.equals(cluster) ? cached : ClusterNodes.of(cluster));
+            if (cluster.routing() instanceof HttpRouting http) {
+                routes.put(id, http.routes());
+            }
         });
         RouteIndex index = routes.equals(previous.routes) ? previous.index : new RouteIndex(routes);
         return new RoutingTable(
-                state.revision(), state.off().shares(), clusters, clusterByNode(clusters, previous), routes, index);
+                state.revision(), state.regionShares(), clusters, clusterByNode(clusters, previous), routes, index);
     }
 
     /** Reuses the previous map if possible, because there may be thousands of nodes. */
-    private static Map<NodeId, ClusterId> clusterByNode(Map<ClusterId, RoutedCluster> clusters, RoutingTable previous) {
+    private static Map<NodeId, ClusterId> clusterByNode(Map<ClusterId, ClusterNodes> clusters, RoutingTable previous) {
         boolean same = clusters.keySet().equals(previous.clusters.keySet())
                 && clusters.values().stream()
-                        .allMatch(cluster -> hasSameNodes(cluster, previous.cluster(cluster.id())));
+                        .allMatch(cluster -> hasSameNodes(cluster, previous.nodesOf(cluster.id())));
         if (same) {
             return previous.clusterByNode;
         }
@@ -70,7 +73,7 @@ public final class RoutingTable {
         return clusterByNode;
     }
 
-    private static boolean hasSameNodes(RoutedCluster now, @Nullable RoutedCluster before) {
+    private static boolean hasSameNodes(ClusterNodes now, @Nullable ClusterNodes before) {
         return now == before || (before != null && now.nodes().equals(before.nodes()));
     }
 
@@ -95,7 +98,7 @@ public final class RoutingTable {
         if (found == null) {
             return null;
         }
-        RoutedCluster cluster = clusters.get(found.cluster());
+        RoutedCluster cluster = cluster(found.cluster());
         return cluster == null ? null : new RouteMatch(cluster, found.route(), false);
     }
 
@@ -104,16 +107,22 @@ public final class RoutingTable {
         return match(host, path, (candidates, position) -> false);
     }
 
+    /** Returns null if the cluster does not exist or does not receive HTTP requests. */
     public @Nullable RoutedCluster cluster(ClusterId id) {
+        return clusters.get(id) instanceof RoutedCluster routed ? routed : null;
+    }
+
+    /** Returns the nodes of a cluster of any kind, or null if it does not exist. */
+    public @Nullable ClusterNodes nodesOf(ClusterId id) {
         return clusters.get(id);
     }
 
-    public Collection<RoutedCluster> clusters() {
+    public Collection<ClusterNodes> clusters() {
         return clusters.values();
     }
 
     /** Returns the cluster of the node regardless of the node state, or null if the node is not in the table. */
-    public @Nullable RoutedCluster clusterOf(NodeId node) {
+    public @Nullable ClusterNodes clusterOf(NodeId node) {
         ClusterId clusterId = clusterByNode.get(node);
         return clusterId == null ? null : clusters.get(clusterId);
     }

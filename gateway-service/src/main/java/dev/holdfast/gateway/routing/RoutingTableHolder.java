@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.api.feed.RoutingState;
 
 /** Holds the current routing table. One thread updates it, and any thread may read it. */
 public final class RoutingTableHolder {
@@ -12,7 +12,7 @@ public final class RoutingTableHolder {
     }
 
     /** Installs the table for {@code state} and returns the previous table. */
-    public RoutingTable update(ClusterState state) {
+    public RoutingTable update(RoutingState state) {
         RoutingTable previous = table;
         table = RoutingTable.of(state, previous);
         return previous;

@@ -4,14 +4,12 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import java.util.Map;
 
 /**
  * A serving node: enabled, synchronized, and with a positive weight.
  *
- * @param weight the current relative weight, above 0 (see {@link ClusterSnapshot#effectiveWeight}); reduced
- *     during slow start
+ * @param weight the current relative weight, above 0; reduced while the node is degraded and during slow start
  * @param healthy the last quorum verdict; an unhealthy node receives requests only in panic mode
  * @param tier the priority level; 0 is used first, and higher tiers receive the spillover
  */

@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.settings;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.routing.GlobalGatewayStateMapper;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Cluster;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -42,12 +42,12 @@ public record RoleSettings(
     }
 
     /** Returns whether this gateway reaches the nodes of the cluster only through regional gateways. */
-    public boolean routesViaRegionalGateways(Cluster cluster) {
+    public boolean routesViaRegionalGateways(FeedCluster cluster) {
         return isGlobal() && GlobalGatewayStateMapper.isSubstituted(cluster, new ClusterId(regionalGateways));
     }
 
-    /** Returns the cluster state that this gateway uses for routing. */
-    public ClusterState routingState(ClusterState state) {
+    /** Returns the routing state that this gateway uses for routing. */
+    public RoutingState routingState(RoutingState state) {
         return isGlobal()
                 ? GlobalGatewayStateMapper.substituteRegionalGateways(state, new ClusterId(regionalGateways))
                 : state;

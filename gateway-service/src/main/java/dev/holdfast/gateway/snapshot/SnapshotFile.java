@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.api.feed.RoutingState;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,7 +29,7 @@ import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the last known good cluster state in a file that is replaced atomically and readable only by its owner. */
+/** Stores the last known good routing state in a file that is replaced atomically and readable only by its owner. */
 public final class SnapshotFile {
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotFile.class);
@@ -53,7 +53,7 @@ public final class SnapshotFile {
      * @param writtenAt the write time according to the clock of the gateway
      */
     @JsonPropertyOrder("format")
-    public record Snapshot(int format, Instant writtenAt, ClusterState state) {
+    public record Snapshot(int format, Instant writtenAt, RoutingState state) {
 
         public Snapshot {
             Objects.requireNonNull(writtenAt, "writtenAt");
@@ -128,7 +128,7 @@ public final class SnapshotFile {
     }
 
     /** Replaces the file atomically. On failure, the old file is unchanged. */
-    public void write(ClusterState state, Instant now) throws IOException {
+    public void write(RoutingState state, Instant now) throws IOException {
         Path parent = file.getParent();
         Files.createDirectories(parent);
         Path temporary = file.resolveSibling(file.getFileName() + ".new");

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.snapshot;
 
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.api.feed.RoutingState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /**
- * Writes the latest cluster state to disk when it changes, at most twice per second, so that a burst of changes causes
+ * Writes the latest routing state to disk when it changes, at most twice per second, so that a burst of changes causes
  * two writes. A failed write is logged, counted and retried, and does not affect routing.
  */
 public final class SnapshotWriter implements AutoCloseable {
@@ -35,7 +35,7 @@ public final class SnapshotWriter implements AutoCloseable {
     private final InstantSource clock;
     private final ScheduledExecutorService executor;
     private final Counter failures;
-    private final AtomicReference<@Nullable ClusterState> pending = new AtomicReference<>();
+    private final AtomicReference<@Nullable RoutingState> pending = new AtomicReference<>();
     private volatile @Nullable Instant writtenAt;
 
     /** @param executor a single-threaded executor, which is shut down on close */
@@ -60,7 +60,7 @@ public final class SnapshotWriter implements AutoCloseable {
     }
 
     /** Schedules a write of the state. Does not block. */
-    public void submit(ClusterState state) {
+    public void submit(RoutingState state) {
         if (pending.getAndSet(state) == null) {
             var _ = executor.schedule(this::write, untilNextWrite().toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -78,7 +78,7 @@ public final class SnapshotWriter implements AutoCloseable {
     }
 
     private void write() {
-        ClusterState state = pending.getAndSet(null);
+        RoutingState state = pending.getAndSet(null);
         if (state == null) {
             return;
         }
@@ -95,7 +95,7 @@ public final class SnapshotWriter implements AutoCloseable {
     }
 
     /** Does nothing if a newer state is pending, because its write is already scheduled. */
-    private void scheduleRetry(ClusterState state) {
+    private void scheduleRetry(RoutingState state) {
         if (!executor.isShutdown() && pending.compareAndSet(null, state)) {
             var _ = executor.schedule(this::write, RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }

@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.PostgresPrimary;
+import dev.holdfast.api.feed.PostgresRouting;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerKind;
 import dev.holdfast.gateway.tcp.route.ListenerPlan;
@@ -9,9 +13,7 @@ import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.gateway.tcp.route.TrackedPrimary;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.policy.Listeners;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -30,7 +32,7 @@ final class ClusterListeners {
     private final ConnectionCounter connectionCounter = new ConnectionCounter();
     private final Map<ListenerKind, TcpListener> listeners = new EnumMap<>(ListenerKind.class);
     private final Set<NodeId> withinLag = new HashSet<>();
-    private ClusterSnapshot snapshot;
+    private FeedCluster cluster;
     private TrackedPrimary tracked = TrackedPrimary.NONE;
 
     /** Creates the listeners of a cluster. */
@@ -38,26 +40,27 @@ final class ClusterListeners {
         TcpListener create(ListenerId id, ConnectionCounter connectionCounter, TcpRoute route, Listeners limits);
     }
 
-    ClusterListeners(ClusterSnapshot snapshot) {
-        this.snapshot = snapshot;
+    ClusterListeners(FeedCluster cluster) {
+        this.cluster = cluster;
     }
 
-    /** Applies a newer cluster snapshot. */
-    void update(ClusterSnapshot newer, ListenerFactory factory) {
-        boolean primaryChanged = !newer.primary().equals(snapshot.primary());
-        snapshot = newer;
-        if (primaryChanged && tracked.isAheadOf(newer.primary())) {
+    /** Applies a newer state of the cluster. */
+    void update(FeedCluster newer, ListenerFactory factory) {
+        Optional<PostgresPrimary> primary = primaryOf(newer);
+        boolean primaryChanged = !primary.equals(primaryOf(cluster));
+        cluster = newer;
+        if (primaryChanged && tracked.isAheadOf(primary)) {
             log.warn(
                     "Cluster {}: ignoring the primary record with fencing token {}, which is older than {}; "
                             + "the store has been rolled back",
-                    newer.cluster().id(),
-                    newer.primary().map(stored -> stored.record().fencingToken()),
-                    tracked.record().map(record -> record.fencingToken()));
+                    newer.id(),
+                    primary.map(PostgresPrimary::fencingToken),
+                    tracked.record().map(PostgresPrimary::fencingToken));
         }
-        tracked = tracked.advanceTo(newer.primary());
+        tracked = tracked.advanceTo(primary);
         // A standby that returns must be probed again, because its previous result is stale.
-        withinLag.retainAll(ReadOnlyRoute.standbysToProbe(snapshot, tracked).stream()
-                .map(Node::id)
+        withinLag.retainAll(ReadOnlyRoute.standbysToProbe(cluster, tracked).stream()
+                .map(FeedNode::id)
                 .toList());
         Listeners declared = ListenerPlan.declaredListeners(newer);
         for (ListenerKind kind : ListenerKind.values()) {
@@ -68,12 +71,16 @@ final class ClusterListeners {
                     listeners.remove(kind);
                 }
             } else if (existing == null) {
-                ListenerId id = new ListenerId(newer.cluster().id(), kind);
+                ListenerId id = new ListenerId(newer.id(), kind);
                 listeners.put(kind, factory.create(id, connectionCounter, route(kind), declared));
             } else {
                 existing.update(route(kind), declared);
             }
         }
+    }
+
+    private static Optional<PostgresPrimary> primaryOf(FeedCluster cluster) {
+        return cluster.routing() instanceof PostgresRouting postgres ? postgres.primary() : Optional.empty();
     }
 
     void close() {
@@ -87,8 +94,8 @@ final class ClusterListeners {
 
     private TcpRoute route(ListenerKind kind) {
         return switch (kind) {
-            case READ_WRITE -> ReadWriteRoute.of(snapshot, tracked);
-            case READ_ONLY -> ReadOnlyRoute.of(snapshot, tracked, withinLag);
+            case READ_WRITE -> ReadWriteRoute.of(cluster, tracked);
+            case READ_ONLY -> ReadOnlyRoute.of(cluster, tracked, withinLag);
         };
     }
 
@@ -98,9 +105,9 @@ final class ClusterListeners {
             withinLag.clear();
             return;
         }
-        long maximumLag = ListenerPlan.declaredListeners(snapshot).maximumLag();
-        for (Node node : ReadOnlyRoute.standbysToProbe(snapshot, tracked)) {
-            node.failover().agent().ifPresent(agent -> {
+        long maximumLag = ListenerPlan.declaredListeners(cluster).maximumLag();
+        for (FeedNode node : ReadOnlyRoute.standbysToProbe(cluster, tracked)) {
+            node.agent().ifPresent(agent -> {
                 LagQuery query = new LagQuery(node.id(), agent, maximumLag);
                 probe.probe(agent, maximumLag, callbacks.apply(query));
             });
@@ -119,10 +126,10 @@ final class ClusterListeners {
     void onLagResult(LagQuery query, boolean within) {
         TcpListener listener = listeners.get(ListenerKind.READ_ONLY);
         boolean stillCurrent =
-                query.maximumLag() == ListenerPlan.declaredListeners(snapshot).maximumLag()
-                        && ReadOnlyRoute.standbysToProbe(snapshot, tracked).stream()
+                query.maximumLag() == ListenerPlan.declaredListeners(cluster).maximumLag()
+                        && ReadOnlyRoute.standbysToProbe(cluster, tracked).stream()
                                 .anyMatch(node -> node.id().equals(query.node())
-                                        && node.failover().agent().equals(Optional.of(query.agent())));
+                                        && node.agent().equals(Optional.of(query.agent())));
         if (listener == null || !stillCurrent) {
             return;
         }

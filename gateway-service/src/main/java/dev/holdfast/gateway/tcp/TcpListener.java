@@ -5,7 +5,7 @@ import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.gateway.tcp.route.TcpTarget;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
+import dev.holdfast.model.policy.Listeners;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.tcp.TcpListener.ListenerContext;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerPlan;
@@ -9,8 +10,7 @@ import dev.holdfast.gateway.tls.InternalClients;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
-import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.platform.client.Credentials;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,10 +36,10 @@ import reactor.netty.resources.LoopResources;
 import reactor.netty.transport.NameResolverProvider;
 
 /**
- * Runs the TCP listeners of all clusters. It needs only the last known cluster state and the nodes, so it keeps working
+ * Runs the TCP listeners of all clusters. It needs only the last known routing state and the nodes, so it keeps working
  * while the store and the control services are down. Thread-safe.
  */
-public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
+public final class TcpProxy implements Consumer<RoutingState>, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(TcpProxy.class);
 
@@ -150,9 +150,9 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, RelayHandler.READ_ALLOCATOR);
     }
 
-    /** Applies a new cluster state. Does not block: other threads open ports and close connections. */
+    /** Applies a new routing state. Does not block: other threads open ports and close connections. */
     @Override
-    public synchronized void accept(ClusterState state) {
+    public synchronized void accept(RoutingState state) {
         if (stopped) {
             return;
         }

@@ -124,7 +124,7 @@ public final class WarmUp implements SmartLifecycle {
                         new SimpleMeterRegistry(),
                         nanoClock)) {
             RoutingTableHolder table = new RoutingTableHolder();
-            table.update(cluster.clusterState());
+            table.update(cluster.routingState());
             DisposableServer gateway = HttpServer.create()
                     .host(LOOPBACK)
                     .port(0)

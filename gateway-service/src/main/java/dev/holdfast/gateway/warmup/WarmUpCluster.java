@@ -1,21 +1,23 @@
 package dev.holdfast.gateway.warmup;
 
-import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.FailoverTraits;
-import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodePhase;
+import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.model.traffic.Limits;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.model.traffic.Route;
 import java.io.IOException;
@@ -23,10 +25,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.reactivestreams.Publisher;
@@ -49,11 +51,18 @@ final class WarmUpCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** Retries every failure and never ejects, so that the failing nodes keep receiving requests. */
-    private static final ClusterSettings SETTINGS = ClusterSettings.DEFAULT.toBuilder()
-            .routes(List.of(new Route(Route.ANY_HOST, "/")))
-            .retries(new Retries(3, Optional.empty(), true, TIMEOUT, 100, 10_000))
-            .ejection(new Ejection(0, TIMEOUT, TIMEOUT, 0))
-            .build();
+    private static final HttpRouting ROUTING = new HttpRouting(
+            List.of(new Route(Route.ANY_HOST, "/")),
+            NodeProtocol.HTTP1,
+            NodeTls.DEFAULT,
+            Balancing.DEFAULT,
+            new Retries(3, Optional.empty(), true, TIMEOUT, 100, 10_000),
+            new Ejection(0, TIMEOUT, TIMEOUT, 0),
+            Limits.NONE,
+            new HttpRouting.Check("/", TIMEOUT, TIMEOUT),
+            Optional.empty(),
+            Revision.NONE,
+            Optional.empty());
 
     /** Binds a port without listening on it, so that no other process can use the port. */
     private final SocketChannel unreachable;
@@ -85,43 +94,31 @@ final class WarmUpCluster implements AutoCloseable {
     }
 
     /** Returns the cluster, with a catch-all route. */
-    ClusterState clusterState() throws IOException {
-        List<Node> nodes = List.of(
+    RoutingState routingState() throws IOException {
+        List<FeedNode> nodes = List.of(
                 newNode("healthy", healthy.port()),
                 newNode("unreachable", ((InetSocketAddress) unreachable.getLocalAddress()).getPort()),
                 newNode("failing", failing.port()));
-        ClusterSnapshot snapshot = ClusterSnapshot.of(
-                new Cluster(CLUSTER, SETTINGS, Revision.NONE),
-                nodes,
-                nodes.stream().map(node -> healthyVerdict(node.id())).toList(),
-                Optional.empty());
-        return new ClusterState(new Revision(1), List.of(), Map.of(CLUSTER, snapshot));
+        FeedCluster.Status status = new FeedCluster.Status(false, false, List.of(), Optional.empty(), Optional.empty());
+        return RoutingState.EMPTY
+                .withRevision(new Revision(1))
+                .withClusters(Map.of(CLUSTER, new FeedCluster(CLUSTER, ROUTING, nodes, Set.of(), status)));
     }
 
-    private Node newNode(String name, int port) {
-        return new Node(
+    private static FeedNode newNode(String name, int port) {
+        return new FeedNode(
                 new NodeId(name),
                 CLUSTER,
                 new RegionId("here"),
                 new ZoneId("here"),
                 new Endpoint(LOOPBACK, port),
-                Node.DEFAULT_WEIGHT,
-                FailoverTraits.DEFAULT,
+                Optional.empty(),
                 Map.of(),
-                AdminState.ENABLED,
-                Optional.of(0L),
-                Revision.NONE);
-    }
-
-    private static NodeHealth healthyVerdict(NodeId node) {
-        return new NodeHealth(
-                node,
-                HealthStatus.HEALTHY,
-                Optional.of(HealthStatus.HEALTHY),
                 0,
-                Instant.EPOCH,
-                "warm-up",
-                Revision.NONE);
+                true,
+                new FeedNode.Traffic(true, true, true, 100, 100),
+                Optional.empty(),
+                new FeedNode.Status(1, NodeRole.ACTIVE, AdminState.ENABLED, NodePhase.SERVING, Optional.empty()));
     }
 
     @Override

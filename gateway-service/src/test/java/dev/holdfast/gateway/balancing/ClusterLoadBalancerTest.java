@@ -23,6 +23,7 @@ import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.RegionPolicy;
 import dev.holdfast.model.traffic.RegionPreference;
 import dev.holdfast.model.traffic.StickyCookie;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -446,12 +447,12 @@ class ClusterLoadBalancerTest {
                 nodes.stream()
                         .map(node -> TestClusters.health(node.id(), nodes.indexOf(node) < healthy))
                         .toList());
-        table.update(new ClusterState(
+        table.update(RoutingProjection.of(new ClusterState(
                 new Revision(++revision),
                 List.of(),
                 Map.of(CLUSTER, clusterSnapshot),
                 Optional.empty(),
-                new DisabledRegions(Set.of(), Map.of(), shares)));
+                new DisabledRegions(Set.of(), Map.of(), shares))));
     }
 
     private static Node node(String id, int tier) {

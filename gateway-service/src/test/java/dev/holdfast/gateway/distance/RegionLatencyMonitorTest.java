@@ -3,6 +3,8 @@ package dev.holdfast.gateway.distance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.StoreFixtures;
@@ -16,6 +18,7 @@ import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.RegionPolicy;
 import dev.holdfast.model.traffic.RegionPreference;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -109,26 +112,23 @@ class RegionLatencyMonitorTest {
                 table,
                 node -> Optional.of(Duration.ofMillis(5)).filter(_ -> node.port() > 3),
                 Executors.newSingleThreadScheduledExecutor())) {
-            table.update(new ClusterState(
-                    new Revision(1),
-                    List.of(),
-                    Map.of(
-                            new ClusterId("down"), cluster(false, at(1, "eu"), at(2, "eu"), at(3, "eu")),
-                            new ClusterId("up"), cluster(true, at(4, "eu"), at(5, "us")))));
+            table.update(RoutingState.EMPTY.withClusters(Map.of(
+                    new ClusterId("down"), cluster(false, at(1, "eu"), at(2, "eu"), at(3, "eu")),
+                    new ClusterId("up"), cluster(true, at(4, "eu"), at(5, "us")))));
             monitor.measure();
             assertThat(monitor.nearestRegions()).containsExactlyInAnyOrderElementsOf(regions("eu us"));
         }
     }
 
-    private static ClusterState.ClusterSnapshot cluster(boolean healthy, Node... nodes) {
-        return TestClusters.members(
+    private static FeedCluster cluster(boolean healthy, Node... nodes) {
+        return RoutingProjection.of(TestClusters.members(
                 TestClusters.settings(
                         Balancing.DEFAULT.with(new RegionPreference(RegionPolicy.LATENCY, List.of(), Map.of())),
                         Ejection.DEFAULT),
                 List.of(nodes),
                 Stream.of(nodes)
                         .map(node -> TestClusters.health(node.id(), healthy))
-                        .toList());
+                        .toList()));
     }
 
     @Test
@@ -151,7 +151,8 @@ class RegionLatencyMonitorTest {
                         Balancing.DEFAULT.with(new RegionPreference(policy, List.of(), Map.of())), Ejection.DEFAULT),
                 nodes,
                 nodes.stream().map(node -> TestClusters.health(node.id(), true)).toList());
-        table.update(new ClusterState(new Revision(1), List.of(), Map.of(new ClusterId("c"), clusterSnapshot)));
+        table.update(RoutingProjection.of(
+                new ClusterState(new Revision(1), List.of(), Map.of(new ClusterId("c"), clusterSnapshot))));
     }
 
     private static Node at(int port, String region) {

@@ -2,6 +2,7 @@ package dev.holdfast.gateway.ejection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.Target;
@@ -16,6 +17,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -293,7 +295,7 @@ class OutlierDetectorTest {
         RoutingTable serving = table(settings, AdminState.ENABLED);
         RoutingTable draining = RoutingTable.of(state(settings, AdminState.DRAINING), serving);
         RoutingTable reenabled = RoutingTable.of(state(settings, AdminState.ENABLED), draining);
-        RoutedCluster cluster = Objects.requireNonNull(serving.clusterOf(N0));
+        RoutedCluster cluster = Objects.requireNonNull(serving.cluster(new ClusterId("c")));
         fail(cluster, N0, 5);
         assertThat(detector.ejectedNodes(cluster.id()).contains(N0)).isTrue();
 
@@ -309,14 +311,14 @@ class OutlierDetectorTest {
         return RoutingTable.of(state(settings, first), RoutingTable.EMPTY);
     }
 
-    private static ClusterState state(ClusterSettings settings, AdminState first) {
+    private static RoutingState state(ClusterSettings settings, AdminState first) {
         List<Node> nodes = IntStream.range(0, 4)
                 .mapToObj(i -> TestClusters.node("n" + i, "a", 1, i == 0 ? first : AdminState.ENABLED))
                 .toList();
         List<NodeHealth> health =
                 nodes.stream().map(node -> TestClusters.health(node.id(), true)).toList();
-        return new ClusterState(
-                new Revision(1), List.of(), Map.of(new ClusterId("c"), TestClusters.members(settings, nodes, health)));
+        return RoutingProjection.of(new ClusterState(
+                new Revision(1), List.of(), Map.of(new ClusterId("c"), TestClusters.members(settings, nodes, health))));
     }
 
     @Property(tries = 300)

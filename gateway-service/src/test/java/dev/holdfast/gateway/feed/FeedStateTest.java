@@ -2,11 +2,13 @@ package dev.holdfast.gateway.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -20,27 +22,27 @@ class FeedStateTest {
 
     private static final URI A = URI.create("http://a");
     private static final URI B = URI.create("http://b");
-    private static final ClusterState CURRENT = state(10, "shop");
+    private static final RoutingState CURRENT = state(10, "shop");
 
     private final AtomicLong nanos = new AtomicLong();
     private final FeedState feed = new FeedState(CURRENT, nanos::get);
 
-    private static ClusterState state(long revision, String... clusters) {
-        return new ClusterState(
+    private static RoutingState state(long revision, String... clusters) {
+        return RoutingProjection.of(new ClusterState(
                 new Revision(revision),
                 List.of(),
                 Stream.of(clusters)
                         .collect(Collectors.toMap(
                                 ClusterId::new,
                                 id -> ClusterState.ClusterSnapshot.of(
-                                        StoreFixtures.cluster(id), List.of(), List.of(), Optional.empty()))));
+                                        StoreFixtures.cluster(id), List.of(), List.of(), Optional.empty())))));
     }
 
-    private static RoutingUpdate snapshot(ClusterState state) {
+    private static RoutingUpdate snapshot(RoutingState state) {
         return new RoutingUpdate("stream", true, state, Set.of(), Optional.empty());
     }
 
-    private static RoutingUpdate delta(ClusterState changed) {
+    private static RoutingUpdate delta(RoutingState changed) {
         return new RoutingUpdate("stream", false, changed, Set.of(), Optional.empty());
     }
 
@@ -61,7 +63,7 @@ class FeedStateTest {
     @Test
     void ignoresLaggingSourceAndAsksItForSnapshot() {
         assertThat(feed.accept(B, snapshot(CURRENT), CURRENT)).isEmpty();
-        ClusterState newest =
+        RoutingState newest =
                 feed.accept(A, snapshot(state(12, "blog")), CURRENT).orElseThrow();
         feed.forget(A);
 

@@ -3,11 +3,11 @@ package dev.holdfast.gateway.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -29,7 +29,7 @@ class RoutingFeedClientTest {
     private final RoutingFeedClient client = new RoutingFeedClient(
             "gateway 1",
             new FeedTransport(() -> addresses, Credentials.NONE),
-            ClusterState.EMPTY,
+            RoutingState.EMPTY,
             Thread.ofPlatform().daemon().factory(),
             System::nanoTime);
     private final List<Long> applied = new CopyOnWriteArrayList<>();

@@ -2,6 +2,8 @@ package dev.holdfast.gateway.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -22,6 +24,7 @@ import dev.holdfast.model.traffic.RateLimit;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.StickyCookie;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +85,7 @@ class GlobalGatewayStateMapperTest {
 
     @Test
     void delegatesLabelsAndRateLimitsToRegionalGateways() {
-        ClusterSettings shop = throughGateways(shopSettings());
+        HttpRouting shop = throughGateways(shopSettings());
         assertThat(shop.routes())
                 .containsExactly(new Route("shop.example", "/", Map.of(), Priority.HIGH, Optional.empty()));
         assertThat(shop.retries())
@@ -105,10 +108,10 @@ class GlobalGatewayStateMapperTest {
     }
 
     /** Returns the settings of the shop cluster as seen by a global gateway. */
-    private static ClusterSettings throughGateways(ClusterSettings shop) {
-        ClusterState state =
+    private static HttpRouting throughGateways(ClusterSettings shop) {
+        RoutingState state =
                 GlobalGatewayStateMapper.substituteRegionalGateways(state(shop, Set.of(), List.of()), GATEWAYS);
-        return Objects.requireNonNull(state.clusters().get(SHOP)).cluster().settings();
+        return (HttpRouting) Objects.requireNonNull(state.clusters().get(SHOP)).routing();
     }
 
     @Test
@@ -126,7 +129,7 @@ class GlobalGatewayStateMapperTest {
 
     @Test
     void hasNoTargetsUntilGatewayClusterIsDeclared() {
-        ClusterState state = GlobalGatewayStateMapper.substituteRegionalGateways(
+        RoutingState state = GlobalGatewayStateMapper.substituteRegionalGateways(
                 state(Set.of(), List.of()), new ClusterId("not-yet"));
         assertThat(serving(RoutingTable.of(state, RoutingTable.EMPTY), SHOP)).isEmpty();
     }
@@ -146,20 +149,20 @@ class GlobalGatewayStateMapperTest {
                 GlobalGatewayStateMapper.substituteRegionalGateways(state(down, off), GATEWAYS), RoutingTable.EMPTY);
     }
 
-    private static ClusterState state(Set<String> down, List<String> off) {
+    private static RoutingState state(Set<String> down, List<String> off) {
         return state(shopSettings(), down, off);
     }
 
-    private static ClusterState state(ClusterSettings shop, Set<String> down, List<String> off) {
+    private static RoutingState state(ClusterSettings shop, Set<String> down, List<String> off) {
         Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
         clusters.put(GATEWAYS, members(GATEWAYS, gatewaySettings(), ALL_GATEWAYS, down));
         clusters.put(SHOP, members(SHOP, shop, SHOP_NODES, down));
-        return new ClusterState(
+        return RoutingProjection.of(new ClusterState(
                 new Revision(1),
                 List.of(),
                 clusters,
                 Optional.empty(),
-                DisabledRegions.ofAll(off.stream().map(RoutingControlId::new).toList()));
+                DisabledRegions.ofAll(off.stream().map(RoutingControlId::new).toList())));
     }
 
     private static ClusterState.ClusterSnapshot members(

@@ -2,11 +2,15 @@ package dev.holdfast.gateway.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.WalPosition;
@@ -27,6 +31,7 @@ import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.Route;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -156,8 +161,9 @@ class RoutingTableTest {
                         degraded.contains(node.id().value())))
                 .toList();
         ClusterSettings settings = TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT);
-        return new RoutedCluster(TestClusters.members(settings, nodes, health))
-                .serving().stream().map(Target::weight).toList();
+        return TestClusters.routed(TestClusters.members(settings, nodes, health)).serving().stream()
+                .map(Target::weight)
+                .toList();
     }
 
     @Test
@@ -197,10 +203,9 @@ class RoutingTableTest {
                 nodes,
                 plain.health(),
                 record.map(stored -> new ClusterPrimary(cluster, stored, Optional.empty(), new Revision(1))));
-        return new RoutedCluster(clusterSnapshot)
-                .serving().stream()
-                        .map(target -> target.id() + (target.healthy() ? " healthy" : " unhealthy"))
-                        .toList();
+        return TestClusters.routed(clusterSnapshot).serving().stream()
+                .map(target -> target.id() + (target.healthy() ? " healthy" : " unhealthy"))
+                .toList();
     }
 
     @Test
@@ -246,7 +251,8 @@ class RoutingTableTest {
         DisabledRegions controls = DisabledRegions.ofAll(
                 Arrays.stream(off).map(RoutingControlId::new).toList());
         RoutingTable table = RoutingTable.of(
-                new ClusterState(state.revision(), state.regions(), state.clusters(), Optional.empty(), controls),
+                RoutingProjection.of(new ClusterState(
+                        state.revision(), state.regions(), state.clusters(), Optional.empty(), controls)),
                 RoutingTable.EMPTY);
         return table.clusters().stream()
                 .flatMap(cluster -> cluster.serving().stream())
@@ -288,21 +294,34 @@ class RoutingTableTest {
                 settings,
                 nodes,
                 nodes.stream().map(node -> TestClusters.health(node.id(), true)).toList());
-        return new RoutedCluster(plain.with(spares))
-                .serving().stream().map(target -> target.id().value()).toList();
+        return TestClusters.routed(plain.with(spares)).serving().stream()
+                .map(target -> target.id().value())
+                .toList();
     }
 
     @Test
     void reusesUnchangedClusters() {
-        ClusterState before = TestClusters.state(Map.of("a", List.of(new Route("*", "/a"))));
-        Map<ClusterId, ClusterState.ClusterSnapshot> more = new HashMap<>(before.clusters());
+        RoutingState before = TestClusters.state(Map.of("a", List.of(new Route("*", "/a"))));
+        Map<ClusterId, FeedCluster> more = new HashMap<>(before.clusters());
         more.putAll(
                 TestClusters.state(Map.of("b", List.of(new Route("*", "/b")))).clusters());
         RoutingTable first = RoutingTable.of(before, RoutingTable.EMPTY);
-        RoutingTable second = RoutingTable.of(new ClusterState(new Revision(2), List.of(), more), first);
+        RoutingTable second =
+                RoutingTable.of(before.withRevision(new Revision(2)).withClusters(more), first);
         assertThat(second.cluster(new ClusterId("a"))).isSameAs(first.cluster(new ClusterId("a")));
         assertThat(match(second, "x", "/b")).isEqualTo("b");
         assertThat(second.revision()).isEqualTo(new Revision(2));
+    }
+
+    @Test
+    void listsNodesOfPostgresClusterButForwardsNoRequestsToIt() {
+        PostgresClusterBuilder orders = new PostgresClusterBuilder("orders")
+                .node("n0", new Endpoint("10.0.0.1", 5432), Optional.empty())
+                .primary(1, "n0");
+        RoutingTable table = RoutingTable.of(PostgresClusterBuilder.state(orders), RoutingTable.EMPTY);
+
+        assertThat(table.cluster(orders.id())).isNull();
+        assertThat(table.clusterOf(new NodeId("n0"))).isNotNull().isSameAs(table.nodesOf(orders.id()));
     }
 
     @Test
@@ -322,13 +341,13 @@ class RoutingTableTest {
         assertThat(third.clusterOf(other.id())).isSameAs(third.cluster(other.cluster()));
     }
 
-    private static ClusterState with(long revision, List<Node> nodes) {
+    private static RoutingState with(long revision, List<Node> nodes) {
         ClusterState.ClusterSnapshot clusterSnapshot =
                 TestClusters.members(TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT), nodes, List.of());
-        return new ClusterState(
+        return RoutingProjection.of(new ClusterState(
                 new Revision(revision),
                 List.of(),
-                Map.of(clusterSnapshot.cluster().id(), clusterSnapshot));
+                Map.of(clusterSnapshot.cluster().id(), clusterSnapshot)));
     }
 
     @Property(tries = 300)

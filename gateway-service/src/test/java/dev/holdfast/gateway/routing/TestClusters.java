@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.routing;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -20,6 +21,7 @@ import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.Route;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -140,12 +142,17 @@ public final class TestClusters {
                 new Cluster(new ClusterId("c"), settings, Revision.NONE), nodes, byNode, Optional.empty());
     }
 
+    /** Returns the HTTP cluster as a gateway sees it after it has passed through the routing feed. */
+    public static RoutedCluster routed(ClusterState.ClusterSnapshot stored) {
+        return (RoutedCluster) ClusterNodes.of(RoutingProjection.of(stored));
+    }
+
     /** A cluster of {@code size} enabled nodes {@code n0}, {@code n1}, …, of which the first {@code healthy} are healthy. */
     public static RoutedCluster cluster(ClusterSettings settings, int size, int healthy) {
         List<Node> nodes = IntStream.range(0, size)
                 .mapToObj(i -> node("n" + i, i % 2 == 0 ? "a" : "b", 1, AdminState.ENABLED))
                 .toList();
-        return new RoutedCluster(members(
+        return routed(members(
                 settings,
                 nodes,
                 IntStream.range(0, size)
@@ -155,7 +162,7 @@ public final class TestClusters {
 
     /** A cluster with the defaults and these nodes, of which the first {@code healthy} are healthy. */
     public static RoutedCluster cluster(List<Node> nodes, int healthy) {
-        return new RoutedCluster(members(
+        return routed(members(
                 settings(Balancing.DEFAULT, Ejection.DEFAULT),
                 nodes,
                 IntStream.range(0, nodes.size())
@@ -163,7 +170,7 @@ public final class TestClusters {
                         .toList()));
     }
 
-    public static ClusterState state(Map<String, List<Route>> routes) {
+    public static RoutingState state(Map<String, List<Route>> routes) {
         Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
         routes.forEach((name, clusterRoutes) -> {
             ClusterId id = new ClusterId(name);
@@ -174,6 +181,6 @@ public final class TestClusters {
                     new ClusterState.ClusterSnapshot(
                             new Cluster(id, settings, Revision.NONE), List.of(), Map.of(), Optional.empty()));
         });
-        return new ClusterState(new Revision(1), List.of(), clusters);
+        return RoutingProjection.of(new ClusterState(new Revision(1), List.of(), clusters));
     }
 }

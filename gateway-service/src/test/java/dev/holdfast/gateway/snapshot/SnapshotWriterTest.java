@@ -3,9 +3,11 @@ package dev.holdfast.gateway.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.feed.RoutingProjection;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,8 +47,8 @@ class SnapshotWriterTest {
         writer.close();
     }
 
-    private static ClusterState state(long revision) {
-        return new ClusterState(new Revision(revision), List.of(), Map.of());
+    private static RoutingState state(long revision) {
+        return RoutingProjection.of(new ClusterState(new Revision(revision), List.of(), Map.of()));
     }
 
     private Optional<Revision> written() {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
-import dev.holdfast.model.policy.PostgresSettings.ProxyProtocol;
+import dev.holdfast.model.policy.Listeners;
+import dev.holdfast.model.policy.Listeners.ProxyProtocol;
 import dev.holdfast.testing.FreePort;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

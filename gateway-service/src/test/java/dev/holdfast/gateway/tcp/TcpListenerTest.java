@@ -2,6 +2,7 @@ package dev.holdfast.gateway.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.feed.PostgresPrimary;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerKind;
 import dev.holdfast.gateway.tcp.route.ReadWriteRoute;
@@ -9,7 +10,7 @@ import dev.holdfast.gateway.tcp.route.TcpTarget;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
+import dev.holdfast.model.policy.Listeners;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -80,7 +81,7 @@ class TcpListenerTest {
         ReadWriteRoute promoting = new ReadWriteRoute(
                 2,
                 Optional.of(node),
-                ReadWriteRoute.PrimaryAvailability.PROMOTING,
+                PostgresPrimary.PrimaryAvailability.PROMOTING,
                 Optional.of(new Endpoint("127.0.0.1", 9401)));
         ListenerMeters meters = new ListenerMeters(id, new SimpleMeterRegistry());
         return new TcpListener(id, new ConnectionCounter(), context, meters, promoting, Listeners.NONE);

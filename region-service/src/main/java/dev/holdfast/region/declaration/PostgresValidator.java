@@ -11,6 +11,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
+import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
@@ -163,7 +164,7 @@ public final class PostgresValidator {
     }
 
     private static void checkListeners(
-            ClusterId id, PostgresSettings.Listeners listeners, ExistingResources existing, Violations violations) {
+            ClusterId id, Listeners listeners, ExistingResources existing, Violations violations) {
         violations.addIf(
                 listeners.readWrite().isPresent() && listeners.readWrite().equals(listeners.readOnly()),
                 "postgresql.listeners.readOnly",

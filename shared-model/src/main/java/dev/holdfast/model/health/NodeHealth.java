@@ -29,6 +29,9 @@ public record NodeHealth(
         boolean degraded)
         implements NodeHealthBuilder.With {
 
+    /** The reason that is shown while no observer runs. */
+    public static final String UNOBSERVED_REASON = "no observer is running; the last decision is retained";
+
     public NodeHealth {
         if (decided.filter(HealthStatus.UNKNOWN::equals).isPresent()) {
             throw new IllegalArgumentException("a quorum decision must be HEALTHY or UNHEALTHY (got UNKNOWN)");
@@ -59,7 +62,7 @@ public record NodeHealth(
     public NodeHealth unobservedSince(Instant lastHeartbeat) {
         return with().status(HealthStatus.UNKNOWN)
                 .since(lastHeartbeat)
-                .reason("no observer is running; the last decision is retained")
+                .reason(UNOBSERVED_REASON)
                 .build();
     }
 

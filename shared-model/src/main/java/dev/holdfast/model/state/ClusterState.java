@@ -186,6 +186,22 @@ public record ClusterState(
             return isInDisabledRegion(node) && !takesWrites;
         }
 
+        /**
+         * Returns whether the node may receive requests regardless of its health, as it does in panic mode. In a
+         * webhook cluster, the old primary does so while it is being fenced, and a new one once it is confirmed.
+         */
+        public boolean isInService(Node node) {
+            if (isBlockedByRoutingControl(node)) {
+                return false;
+            }
+            if (cluster.settings().routesToPrimaryOnly()) {
+                return primary.map(known -> known.record().primaryState())
+                        .filter(state -> state.confirmed() && state.primary().equals(node.id()))
+                        .isPresent();
+            }
+            return !isInactiveSpare(node) && node.isInService(cluster.settings(), healthOf(node.id()));
+        }
+
         /** Returns whether traffic is routed to the node. */
         public boolean takesTraffic(Node node) {
             return !isBlockedByRoutingControl(node) && couldTakeTraffic(node);

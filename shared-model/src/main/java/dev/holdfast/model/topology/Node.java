@@ -64,10 +64,12 @@ public record Node(
      * quorum decision was HEALTHY.
      */
     public boolean takesTraffic(ClusterSettings settings, Optional<NodeHealth> health) {
-        return adminState == AdminState.ENABLED
-                && weight > 0
-                && phase(settings, health) == NodePhase.SERVING
-                && health.map(NodeHealth::routable).orElse(false);
+        return isInService(settings, health) && health.map(NodeHealth::routable).orElse(false);
+    }
+
+    /** Returns whether the node is enabled, synchronized and has a positive weight, whatever the verdict. */
+    public boolean isInService(ClusterSettings settings, Optional<NodeHealth> health) {
+        return adminState == AdminState.ENABLED && weight > 0 && phase(settings, health) == NodePhase.SERVING;
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.gateway.GatewayClusterView;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.GatewayTrafficView.Distance;
@@ -12,8 +15,7 @@ import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.traffic.Limits;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
@@ -30,7 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Gateway")
 final class GatewayClustersController {
 
-    private final Supplier<ClusterState> state;
+    private final Supplier<RoutingState> state;
     private final NodeActivity activity;
     private final GatewayMeters meters;
     private final ClusterForwardingRegistry registry;
@@ -60,7 +62,7 @@ final class GatewayClustersController {
 
     /** @param state supplies the state that this gateway uses for routing */
     GatewayClustersController(
-            Supplier<ClusterState> state,
+            Supplier<RoutingState> state,
             NodeActivity activity,
             GatewayMeters meters,
             ClusterForwardingRegistry registry,
@@ -95,14 +97,14 @@ final class GatewayClustersController {
     @GetMapping("/api/v1/gateway/clusters/{id}")
     @Operation(operationId = "getClusterConcurrency", summary = "Get cluster concurrency")
     GatewayClusterView cluster(@PathVariable ClusterId id) {
-        ClusterSnapshot snapshot = state.get().clusters().get(id);
-        if (snapshot == null) {
+        FeedCluster cluster = state.get().clusters().get(id);
+        if (cluster == null) {
             throw new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist.");
         }
-        int outstanding = snapshot.nodes().stream()
+        int outstanding = cluster.nodes().stream()
                 .mapToInt(node -> activity.nodeView(node.id()).outstanding())
                 .sum();
-        return new GatewayClusterView(
-                id, outstanding, snapshot.cluster().settings().limits().clusterRequests(), registry.isInPanic(id));
+        Limits limits = cluster.routing() instanceof HttpRouting http ? http.limits() : Limits.NONE;
+        return new GatewayClusterView(id, outstanding, limits.clusterRequests(), registry.isInPanic(id));
     }
 }

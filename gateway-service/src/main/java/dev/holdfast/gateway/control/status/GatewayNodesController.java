@@ -1,14 +1,14 @@
 package dev.holdfast.gateway.control.status;
 
 import dev.holdfast.api.Page;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Node;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -23,10 +23,10 @@ import org.springframework.web.service.annotation.GetExchange;
 @Tag(name = "Gateway")
 final class GatewayNodesController implements GatewayNodesApi {
 
-    private final Supplier<ClusterState> state;
+    private final Supplier<RoutingState> state;
     private final NodeActivity activity;
 
-    GatewayNodesController(Supplier<ClusterState> state, NodeActivity activity) {
+    GatewayNodesController(Supplier<RoutingState> state, NodeActivity activity) {
         this.state = state;
         this.activity = activity;
     }
@@ -50,8 +50,8 @@ final class GatewayNodesController implements GatewayNodesApi {
                     ProblemCode.VALIDATION_FAILED, "limit", "must be between 1 and " + Page.MAX_LIMIT);
         }
         List<NodeId> ids = state.get().clusters().values().stream()
-                .flatMap(snapshot -> snapshot.nodes().stream())
-                .map(Node::id)
+                .flatMap(cluster -> cluster.nodes().stream())
+                .map(FeedNode::id)
                 .filter(id -> after.isEmpty() || id.compareTo(after.get()) > 0)
                 .sorted()
                 .limit(limit + 1L)

@@ -1,23 +1,19 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.FeedNode.Verdict;
+import dev.holdfast.api.feed.FeedRegion;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.gateway.control.status.StatusView.ClusterStatus;
 import dev.holdfast.gateway.control.status.StatusView.NodeStatus;
 import dev.holdfast.gateway.control.status.StatusView.RegionStatus;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.routing.DisabledRegions;
-import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodePhase;
-import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.ClusterDependencies;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Combines the stored cluster state with the routing state of this gateway. */
+/** Combines the state from the routing feed with the activity of this gateway. */
 final class StatusProjection {
 
     private StatusProjection() {}
@@ -39,66 +35,56 @@ final class StatusProjection {
      * @param inPanic tests whether a cluster is in panic mode on this gateway
      */
     static StatusView project(
-            ClusterState state,
-            Predicate<Cluster> viaRegionalGateways,
+            RoutingState state,
+            Predicate<FeedCluster> viaRegionalGateways,
             boolean storeReachable,
             Optional<Instant> observersSilentSince,
             Revision tableRevision,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         List<ClusterStatus> clusters = state.clusters().values().stream()
-                .sorted(Comparator.comparing(snapshot -> snapshot.cluster().id()))
-                .map(snapshot -> clusterStatus(
-                        state,
-                        snapshot,
-                        viaRegionalGateways.test(snapshot.cluster()),
-                        observersSilentSince,
-                        activity,
-                        inPanic))
+                .sorted(Comparator.comparing(FeedCluster::id))
+                .map(cluster -> clusterStatus(
+                        state, cluster, viaRegionalGateways.test(cluster), observersSilentSince, activity, inPanic))
                 .toList();
         List<NodeStatus> nodes =
                 clusters.stream().flatMap(cluster -> cluster.members().stream()).toList();
         List<RegionStatus> regions = state.regions().stream()
-                .sorted(Comparator.comparing(Region::id))
-                .map(region -> regionStatus(region, nodes, state.off()))
+                .sorted(Comparator.comparing(FeedRegion::id))
+                .map(region -> regionStatus(region, nodes, state.shareOf(region.id())))
                 .toList();
         return new StatusView(
                 tableRevision, storeReachable, observersSilentSince, state.globalPause(), regions, clusters);
     }
 
-    private static RegionStatus regionStatus(Region region, List<NodeStatus> all, DisabledRegions regions) {
+    private static RegionStatus regionStatus(FeedRegion region, List<NodeStatus> all, int share) {
         List<NodeStatus> nodes =
                 all.stream().filter(node -> node.region().equals(region.id())).toList();
         return new RegionStatus(
                 region.id(),
                 region.displayName(),
                 region.zones(),
-                regions.regions().contains(region.id()),
-                regions.shares().getOrDefault(region.id(), RoutingControl.FULL_SHARE),
+                region.off(),
+                share,
                 nodes.size(),
                 count(nodes, NodeStatus::takesTraffic));
     }
 
     private static ClusterStatus clusterStatus(
-            ClusterState state,
-            ClusterSnapshot snapshot,
+            RoutingState state,
+            FeedCluster cluster,
             boolean viaRegionalGateways,
             Optional<Instant> observersSilentSince,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
-        ClusterId id = snapshot.cluster().id();
+        ClusterId id = cluster.id();
         boolean panic = inPanic.test(id);
-        List<NodeStatus> nodes = snapshot.nodes().stream()
+        List<NodeStatus> nodes = cluster.nodes().stream()
                 .map(node -> {
                     GatewayNodeView routing = activity.apply(node.id());
-                    boolean takesTraffic = viaRegionalGateways
-                            ? snapshot.takesTraffic(node)
-                            : isRoutedTo(node, snapshot, routing, panic);
-                    Optional<NodeHealth> health = snapshot.healthOf(node.id())
-                            .map(verdict -> observersSilentSince
-                                    .map(verdict::unobservedSince)
-                                    .orElse(verdict));
-                    return nodeStatus(node, snapshot, health, routing, takesTraffic);
+                    boolean takesTraffic =
+                            viaRegionalGateways ? node.traffic().takesTraffic() : isRoutedTo(node, routing, panic);
+                    return nodeStatus(node, observersSilentSince, routing, takesTraffic);
                 })
                 .toList();
         return new ClusterStatus(
@@ -106,44 +92,54 @@ final class StatusProjection {
                 nodes.size(),
                 count(nodes, node -> node.health() == HealthStatus.HEALTHY),
                 count(nodes, NodeStatus::takesTraffic),
-                snapshot.lacksServingNode(),
+                cluster.status().lacksServingNode(),
                 panic,
-                PrimaryStatus.of(snapshot),
-                SparesStatus.of(snapshot),
-                state.unavailableDependencyOf(id),
+                cluster.status().primary(),
+                cluster.status().spares(),
+                lostDependency(state, id),
                 nodes);
     }
 
-    private static boolean isRoutedTo(Node node, ClusterSnapshot snapshot, GatewayNodeView routing, boolean panic) {
-        if (!panic) {
-            return routing.takesTraffic() && routing.ejectedUntil().isEmpty();
-        }
-        return !snapshot.isBlockedByRoutingControl(node)
-                && !snapshot.isInactiveSpare(node)
-                && node.adminState() == AdminState.ENABLED
-                && node.weight() > 0
-                && node.phase(snapshot.cluster().settings(), snapshot.healthOf(node.id())) == NodePhase.SERVING;
+    /** Returns the nearest direct or transitive dependency that is unavailable. */
+    private static Optional<ClusterId> lostDependency(RoutingState state, ClusterId id) {
+        Function<ClusterId, Optional<FeedCluster.Status>> status =
+                other -> Optional.ofNullable(state.clusters().get(other)).map(FeedCluster::status);
+        return ClusterDependencies.of(
+                        id,
+                        other -> status.apply(other)
+                                .map(FeedCluster.Status::dependsOn)
+                                .orElse(List.of()))
+                .stream()
+                .filter(other -> status.apply(other)
+                        .filter(FeedCluster.Status::unavailable)
+                        .isPresent())
+                .findFirst();
+    }
+
+    private static boolean isRoutedTo(FeedNode node, GatewayNodeView routing, boolean panic) {
+        return panic
+                ? node.traffic().inService()
+                : routing.takesTraffic() && routing.ejectedUntil().isEmpty();
     }
 
     private static NodeStatus nodeStatus(
-            Node node,
-            ClusterSnapshot snapshot,
-            Optional<NodeHealth> health,
-            GatewayNodeView routing,
-            boolean takesTraffic) {
+            FeedNode node, Optional<Instant> observersSilentSince, GatewayNodeView routing, boolean takesTraffic) {
+        FeedNode.Status status = node.status();
+        Optional<Verdict> verdict = status.verdict()
+                .map(known -> observersSilentSince.map(known::unobservedSince).orElse(known));
         return new NodeStatus(
                 node.id(),
                 node.region(),
                 node.zone(),
                 node.address(),
-                node.weight(),
-                snapshot.roleOf(node.id()),
-                node.adminState(),
-                node.phase(snapshot.cluster().settings(), health),
-                health.map(NodeHealth::status).orElse(HealthStatus.UNKNOWN),
-                health.filter(NodeHealth::degraded).isPresent(),
-                health.map(NodeHealth::since),
-                health.map(NodeHealth::reason),
+                status.weight(),
+                status.role(),
+                status.adminState(),
+                status.phase(),
+                verdict.map(Verdict::health).orElse(HealthStatus.UNKNOWN),
+                verdict.filter(Verdict::degraded).isPresent(),
+                verdict.map(Verdict::since),
+                verdict.map(Verdict::reason),
                 takesTraffic,
                 routing.outstanding(),
                 routing.ejectedUntil());

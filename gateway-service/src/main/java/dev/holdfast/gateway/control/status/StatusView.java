@@ -1,5 +1,8 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.api.gateway.PauseStatus;
+import dev.holdfast.api.gateway.PrimaryStatus;
+import dev.holdfast.api.gateway.SparesStatus;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -7,7 +10,6 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.NodeRole;
@@ -31,7 +33,7 @@ public record StatusView(
         Revision tableRevision,
         boolean storeReachable,
         Optional<Instant> observersSilentSince,
-        Optional<ClusterPrimary.Pause> globalPause,
+        Optional<PauseStatus> globalPause,
         List<RegionStatus> regions,
         List<ClusterStatus> clusters) {
 

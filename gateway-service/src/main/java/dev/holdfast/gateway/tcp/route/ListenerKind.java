@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
+import dev.holdfast.model.policy.Listeners;
 import java.util.Optional;
 
 /** The type of node that a listener routes to. */

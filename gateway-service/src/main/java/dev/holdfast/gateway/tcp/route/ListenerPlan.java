@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.policy.PostgresSettings;
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
-import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.PostgresRouting;
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.model.policy.Listeners;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,13 +33,13 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
      *
      * @param reservedPorts ports that the gateway uses itself
      */
-    public static ListenerPlan of(ClusterState state, Set<Integer> reservedPorts) {
+    public static ListenerPlan of(RoutingState state, Set<Integer> reservedPorts) {
         Map<Integer, ListenerId> ports = new HashMap<>();
         List<UnservedListener> unserved = new ArrayList<>();
-        new TreeMap<>(state.clusters()).forEach((cluster, snapshot) -> {
+        new TreeMap<>(state.clusters()).forEach((clusterId, cluster) -> {
             for (ListenerKind kind : ListenerKind.values()) {
-                ListenerId id = new ListenerId(cluster, kind);
-                kind.portIn(declaredListeners(snapshot)).ifPresent(port -> {
+                ListenerId id = new ListenerId(clusterId, kind);
+                kind.portIn(declaredListeners(cluster)).ifPresent(port -> {
                     ListenerId other = ports.get(port);
                     if (reservedPorts.contains(port)) {
                         unserved.add(new UnservedListener(id, port, "the port is reserved by the gateway"));
@@ -55,11 +55,7 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
     }
 
     /** Returns the declared listeners, or {@link Listeners#NONE} if the cluster is not PostgreSQL. */
-    public static Listeners declaredListeners(ClusterSnapshot snapshot) {
-        return snapshot.cluster()
-                .settings()
-                .postgresql()
-                .map(PostgresSettings::listeners)
-                .orElse(Listeners.NONE);
+    public static Listeners declaredListeners(FeedCluster cluster) {
+        return cluster.routing() instanceof PostgresRouting postgres ? postgres.listeners() : Listeners.NONE;
     }
 }

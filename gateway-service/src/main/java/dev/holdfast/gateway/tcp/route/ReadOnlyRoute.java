@@ -1,11 +1,10 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.PostgresPrimary;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,41 +38,39 @@ public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRo
      *
      * @param withinLag nodes whose agents report that they are within the lag limit
      */
-    public static ReadOnlyRoute of(ClusterSnapshot snapshot, TrackedPrimary tracked, Set<NodeId> withinLag) {
+    public static ReadOnlyRoute of(FeedCluster cluster, TrackedPrimary tracked, Set<NodeId> withinLag) {
         if (tracked.record().isEmpty()) {
             return UNKNOWN;
         }
-        PrimaryRecord record = tracked.record().get();
-        List<Node> eligible = eligibleStandbys(snapshot, record);
-        List<Node> ready = eligible.stream()
-                .filter(node -> snapshot.couldTakeTraffic(node) && withinLag.contains(node.id()))
+        PostgresPrimary record = tracked.record().get();
+        List<FeedNode> eligible = eligibleStandbys(cluster, record);
+        List<FeedNode> ready = eligible.stream()
+                .filter(node -> node.traffic().couldTakeTraffic() && withinLag.contains(node.id()))
                 .toList();
-        boolean allOff = ready.stream().allMatch(snapshot::isInDisabledRegion);
+        boolean allOff = ready.stream().allMatch(cluster::isInDisabledRegion);
         List<Standby> standbys = eligible.stream()
                 .map(node -> new Standby(
                         TcpTarget.of(node),
-                        snapshot.effectiveWeight(node),
-                        ready.contains(node) && (allOff || !snapshot.isInDisabledRegion(node))))
+                        node.traffic().effectiveWeight(),
+                        ready.contains(node) && (allOff || !cluster.isInDisabledRegion(node))))
                 .toList();
         return new ReadOnlyRoute(record.fencingToken().epoch(), standbys);
     }
 
     /** Returns the standbys that would accept new connections if their agents report an acceptable lag. */
-    public static List<Node> standbysToProbe(ClusterSnapshot snapshot, TrackedPrimary tracked) {
+    public static List<FeedNode> standbysToProbe(FeedCluster cluster, TrackedPrimary tracked) {
         return tracked.record().stream()
-                .flatMap(record -> eligibleStandbys(snapshot, record).stream())
-                .filter(node -> snapshot.couldTakeTraffic(node)
-                        && node.failover().agent().isPresent())
+                .flatMap(record -> eligibleStandbys(cluster, record).stream())
+                .filter(node ->
+                        node.traffic().couldTakeTraffic() && node.agent().isPresent())
                 .toList();
     }
 
-    private static List<Node> eligibleStandbys(ClusterSnapshot snapshot, PrimaryRecord record) {
-        return snapshot.nodes().stream()
-                .filter(node -> !node.id().equals(record.primaryState().primary())
+    private static List<FeedNode> eligibleStandbys(FeedCluster cluster, PostgresPrimary record) {
+        return cluster.nodes().stream()
+                .filter(node -> !node.id().equals(record.node())
                         && !record.pendingReinit().contains(node.id())
-                        && snapshot.healthOf(node.id())
-                                .filter(NodeHealth::routable)
-                                .isPresent())
+                        && node.healthy())
                 .toList();
     }
 

@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.id.NodeId;
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.PostgresPrimary;
+import dev.holdfast.api.feed.PostgresPrimary.PrimaryAvailability;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Node;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
@@ -21,45 +21,24 @@ public record ReadWriteRoute(
         long epoch, Optional<TcpTarget> primary, PrimaryAvailability availability, Optional<Endpoint> agent)
         implements TcpRoute {
 
-    /** Whether the primary can receive new connections. */
-    public enum PrimaryAvailability {
-        /** The node is confirmed as primary, and is not being replaced. */
-        CONFIRMED,
-        /** The node is being promoted, and receives connections as soon as it accepts clients. */
-        PROMOTING,
-        /** The node may be replaced, or is not confirmed as primary. */
-        UNCONFIRMED
-    }
-
     /** The route without a known primary: it admits no new connections and closes no existing ones. */
     public static final ReadWriteRoute UNKNOWN =
             new ReadWriteRoute(0, Optional.empty(), PrimaryAvailability.UNCONFIRMED, Optional.empty());
 
-    public static ReadWriteRoute of(ClusterSnapshot snapshot, TrackedPrimary tracked) {
-        return tracked.record().map(record -> of(snapshot, record)).orElse(UNKNOWN);
+    public static ReadWriteRoute of(FeedCluster cluster, TrackedPrimary tracked) {
+        return tracked.record().map(record -> of(cluster, record)).orElse(UNKNOWN);
     }
 
-    private static ReadWriteRoute of(ClusterSnapshot snapshot, PrimaryRecord record) {
-        NodeId primary = record.primaryState().primary();
-        Optional<Node> node = snapshot.nodes().stream()
-                .filter(member -> member.id().equals(primary))
+    private static ReadWriteRoute of(FeedCluster cluster, PostgresPrimary record) {
+
+        Optional<FeedNode> node = cluster.nodes().stream()
+                .filter(member -> member.id().equals(record.node()))
                 .findFirst();
         return new ReadWriteRoute(
                 record.fencingToken().epoch(),
                 node.map(TcpTarget::of),
-                availability(record),
-                node.flatMap(known -> known.failover().agent()));
-    }
-
-    private static PrimaryAvailability availability(PrimaryRecord record) {
-        PrimaryAvailability known =
-                record.primaryState().confirmed() ? PrimaryAvailability.CONFIRMED : PrimaryAvailability.UNCONFIRMED;
-        return switch (record.phase()) {
-            // PgBouncer would count a held connection as a failed login when it is paused.
-            case FENCING -> record.awaitsPoolers() ? known : PrimaryAvailability.UNCONFIRMED;
-            case PROMOTING -> PrimaryAvailability.PROMOTING;
-            case STEADY, SUSPECTED, REPOINTING, VERIFYING, RECOVERING, BLOCKED -> known;
-        };
+                record.availability(),
+                node.flatMap(FeedNode::agent));
     }
 
     /** During fencing, the old primary is still the only primary, and its agent is left to terminate its sessions. */

@@ -1,7 +1,6 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.api.feed.PostgresPrimary;
 import java.util.Optional;
 
 /**
@@ -10,22 +9,22 @@ import java.util.Optional;
  *
  * @param record empty if no primary is known
  */
-public record TrackedPrimary(Optional<PrimaryRecord> record) {
+public record TrackedPrimary(Optional<PostgresPrimary> record) {
 
     public static final TrackedPrimary NONE = new TrackedPrimary(Optional.empty());
 
     /**
-     * Returns the state after reading {@code stored}. A missing primary resets the state, because a cluster that is
+     * Returns the state after reading {@code received}. A missing primary resets the state, because a cluster that is
      * deleted and declared again restarts at epoch 1.
      */
-    public TrackedPrimary advanceTo(Optional<ClusterPrimary> stored) {
-        return isAheadOf(stored) ? this : new TrackedPrimary(stored.map(ClusterPrimary::record));
+    public TrackedPrimary advanceTo(Optional<PostgresPrimary> received) {
+        return isAheadOf(received) ? this : new TrackedPrimary(received);
     }
 
-    /** Returns whether {@code stored} is older than the tracked record. */
-    public boolean isAheadOf(Optional<ClusterPrimary> stored) {
+    /** Returns whether {@code received} is older than the tracked record. */
+    public boolean isAheadOf(Optional<PostgresPrimary> received) {
         return record.isPresent()
-                && stored.isPresent()
-                && stored.get().record().fencingToken().compareTo(record.get().fencingToken()) < 0;
+                && received.isPresent()
+                && received.get().fencingToken().compareTo(record.get().fencingToken()) < 0;
     }
 }

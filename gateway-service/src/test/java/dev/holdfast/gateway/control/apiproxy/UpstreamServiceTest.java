@@ -2,7 +2,7 @@ package dev.holdfast.gateway.control.apiproxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import java.io.IOException;
 import java.nio.file.Files;

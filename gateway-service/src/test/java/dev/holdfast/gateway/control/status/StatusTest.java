@@ -186,12 +186,12 @@ class StatusTest {
     @Test
     void showsActiveAndBlockedSpares() {
         StatusFixtures.activateSpares(store);
-        await().until(() -> status().contains("PROMOTING"));
+        await().until(() -> status().contains("activating"));
         client.get().uri("/api/v1/status").exchange().expectBody().json("""
                 {"clusters": [{"id": "shop", "spares": {
                   "epoch": 2, "shortfall": 1,
                   "active": [{"spare": "node-2", "replacedNode": "node-1", "since": "2026-01-01T10:00:00Z"}],
-                  "activating": [{"spare": "node-3", "step": "PROMOTING",
+                  "activating": [{"spare": "node-3",
                                   "blocked": "the webhook has not succeeded; see the journal for details"}]}}]}""");
     }
 

@@ -1,5 +1,9 @@
 package dev.holdfast.gateway.tcp.route;
 
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.PostgresPrimary;
+import dev.holdfast.api.feed.PostgresRouting;
+import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -9,8 +13,8 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.Listeners;
 import dev.holdfast.model.policy.PostgresSettings;
-import dev.holdfast.model.policy.PostgresSettings.Listeners;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
@@ -25,6 +29,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -210,8 +215,13 @@ public final class PostgresClusterBuilder {
                 Instant.EPOCH);
     }
 
-    public static Optional<ClusterPrimary> stored(PrimaryRecord record) {
-        return Optional.of(new ClusterPrimary(new ClusterId("orders"), record, Optional.empty(), Revision.NONE));
+    /** Returns the primary as the routing feed sends it. */
+    public Optional<PostgresPrimary> feedPrimary() {
+        return ((PostgresRouting) feedCluster().routing()).primary();
+    }
+
+    public FeedCluster feedCluster() {
+        return RoutingProjection.of(members());
     }
 
     public Optional<ClusterPrimary> primary() {
@@ -239,11 +249,11 @@ public final class PostgresClusterBuilder {
     }
 
     /** Returns a state that contains only these clusters. */
-    public static ClusterState state(PostgresClusterBuilder... clusters) {
+    public static RoutingState state(PostgresClusterBuilder... clusters) {
         Map<ClusterId, ClusterState.ClusterSnapshot> clusterSnapshot = new HashMap<>();
         for (PostgresClusterBuilder cluster : clusters) {
             clusterSnapshot.put(cluster.id(), cluster.members());
         }
-        return new ClusterState(new Revision(1), List.of(), clusterSnapshot);
+        return RoutingProjection.of(new ClusterState(new Revision(1), List.of(), clusterSnapshot));
     }
 }

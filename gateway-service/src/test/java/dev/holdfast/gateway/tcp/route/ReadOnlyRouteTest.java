@@ -2,15 +2,16 @@ package dev.holdfast.gateway.tcp.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.feed.RoutingProjection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,11 +43,12 @@ class ReadOnlyRouteTest {
     }
 
     private static ReadOnlyRoute route(PostgresClusterBuilder cluster, Set<NodeId> withinLag) {
-        return ReadOnlyRoute.of(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary()), withinLag);
+        return ReadOnlyRoute.of(cluster.feedCluster(), TrackedPrimary.NONE.advanceTo(cluster.feedPrimary()), withinLag);
     }
 
     private static List<String> probedStandbys(PostgresClusterBuilder cluster) {
-        return ReadOnlyRoute.standbysToProbe(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary()))
+        return ReadOnlyRoute.standbysToProbe(
+                        cluster.feedCluster(), TrackedPrimary.NONE.advanceTo(cluster.feedPrimary()))
                 .stream()
                 .map(node -> node.id().value())
                 .toList();
@@ -111,17 +113,16 @@ class ReadOnlyRouteTest {
     void usesStandbysInRegionThatIsOffOnlyAsLastResort() {
         PostgresClusterBuilder cluster = cluster();
         cluster.put(TestClusters.in("elsewhere", cluster.nodes().get(2)), true);
-        ClusterState.ClusterSnapshot clusterSnapshot =
-                cluster.members().withDisabledRegions(Set.of(new RegionId("elsewhere")));
-        TrackedPrimary trackedPrimary = TrackedPrimary.NONE.advanceTo(cluster.primary());
+        FeedCluster received =
+                RoutingProjection.of(cluster.members().withDisabledRegions(Set.of(new RegionId("elsewhere"))));
+        TrackedPrimary trackedPrimary = TrackedPrimary.NONE.advanceTo(cluster.feedPrimary());
 
-        ReadOnlyRoute route = ReadOnlyRoute.of(clusterSnapshot, trackedPrimary, ALL);
+        ReadOnlyRoute route = ReadOnlyRoute.of(received, trackedPrimary, ALL);
         assertThat(spread(route, 6)).isEqualTo(Map.of(target(2), 3, target(4), 3));
         assertThat(route.allowsExisting(target(3))).isTrue();
-        assertThat(spread(ReadOnlyRoute.of(clusterSnapshot, trackedPrimary, Set.of(new NodeId("n3"))), 6))
+        assertThat(spread(ReadOnlyRoute.of(received, trackedPrimary, Set.of(new NodeId("n3"))), 6))
                 .isEqualTo(Map.of(target(3), 6));
-        assertThat(ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary))
-                .hasSize(3);
+        assertThat(ReadOnlyRoute.standbysToProbe(received, trackedPrimary)).hasSize(3);
     }
 
     @Test

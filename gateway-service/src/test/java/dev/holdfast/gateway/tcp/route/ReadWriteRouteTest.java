@@ -36,7 +36,7 @@ class ReadWriteRouteTest {
     }
 
     private static ReadWriteRoute route(PostgresClusterBuilder cluster) {
-        return ReadWriteRoute.of(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary()));
+        return ReadWriteRoute.of(cluster.feedCluster(), TrackedPrimary.NONE.advanceTo(cluster.feedPrimary()));
     }
 
     private static Optional<TcpTarget> choice(TcpRoute route, TcpTarget... tried) {

@@ -1,7 +1,7 @@
 package dev.holdfast.platform.feed;
 
-import dev.holdfast.api.RoutingPoll;
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.RoutingPoll;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.ClusterId;
@@ -11,8 +11,8 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -159,15 +159,14 @@ public final class RoutingFeed implements AutoCloseable {
     }
 
     private RoutingUpdate update(ClusterState base, ClusterState current, boolean snapshot) {
-        Map<ClusterId, ClusterSnapshot> changed = new HashMap<>();
-        current.clusters().forEach((id, cluster) -> {
-            if (!cluster.equals(base.clusters().get(id))) {
-                changed.put(id, RoutingProjection.of(cluster));
-            }
-        });
+        List<ClusterSnapshot> changed = current.clusters().values().stream()
+                .filter(cluster ->
+                        !cluster.equals(base.clusters().get(cluster.cluster().id())))
+                .toList();
         Set<ClusterId> deleted = new HashSet<>(base.clusters().keySet());
         deleted.removeAll(current.clusters().keySet());
-        return new RoutingUpdate(stream, snapshot, current.withClusters(changed), deleted, heartbeats.allSilentSince());
+        return new RoutingUpdate(
+                stream, snapshot, RoutingProjection.of(current, changed), deleted, heartbeats.allSilentSince());
     }
 
     private static void requireConnected(ClusterStateReplica source) {

@@ -1,146 +1,206 @@
 package dev.holdfast.platform.feed;
 
+import dev.holdfast.api.feed.ClusterRouting;
+import dev.holdfast.api.feed.FeedCluster;
+import dev.holdfast.api.feed.FeedNode;
+import dev.holdfast.api.feed.FeedRegion;
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.PostgresPrimary;
+import dev.holdfast.api.feed.PostgresPrimary.PrimaryAvailability;
+import dev.holdfast.api.feed.PostgresRouting;
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.gateway.PauseStatus;
+import dev.holdfast.api.gateway.PrimaryStatus;
+import dev.holdfast.api.gateway.SparesStatus;
 import dev.holdfast.model.check.HealthCheck;
-import dev.holdfast.model.hook.SynchronizationHook;
-import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.policy.PostgresSettings;
-import dev.holdfast.model.policy.WebhookSettings;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.HookRuns;
-import dev.holdfast.model.replication.MaintenanceTasks;
-import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.replication.PendingDataLossCheck;
+import dev.holdfast.model.replication.PendingSpareWork.Takeover;
+import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.traffic.NodeTls;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Selects what gateways may know about a cluster. This is an allowlist: a setting that is not copied here has its
- * default value on every gateway.
+ * Maps the stored state to the records of the routing feed. It calls only canonical constructors, so that the compiler
+ * reports a field that is not mapped.
  */
-final class RoutingProjection {
-
-    /** Routing depends only on whether a cluster has a synchronization hook. */
-    private static final SynchronizationHook ANY_SYNCHRONIZATION_HOOK =
-            new SynchronizationHook("/", Duration.ZERO, Duration.ZERO);
-
-    /** Routing depends only on whether a cluster fails over through webhooks. */
-    private static final WebhookSettings ANY_WEBHOOK = new WebhookSettings(
-            Optional.empty(),
-            "",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Duration.ZERO,
-            Optional.empty(),
-            FailoverPolicy.Timing.DEFAULT,
-            FailoverPolicy.Flapping.DEFAULT,
-            List.of());
+public final class RoutingProjection {
 
     private RoutingProjection() {}
 
-    static ClusterSnapshot of(ClusterSnapshot stored) {
-        Cluster cluster = stored.cluster();
-        return new ClusterSnapshot(
-                new Cluster(cluster.id(), settings(cluster.settings()), cluster.version()),
-                stored.nodes(),
-                stored.health(),
-                stored.primary().map(RoutingProjection::primary),
-                stored.spares().map(RoutingProjection::spares),
-                stored.cachePurge(),
-                stored.off());
+    /** Returns the routing state with all clusters of {@code state}. */
+    public static RoutingState of(ClusterState state) {
+        return of(state, state.clusters().values());
     }
 
-    private static ClusterSettings settings(ClusterSettings stored) {
-        return ClusterSettings.DEFAULT.toBuilder()
-                .redundancy(stored.redundancy())
-                .routes(stored.routes())
-                .protocol(stored.protocol())
-                .check(check(stored.check()))
-                .balancing(stored.balancing())
-                .retries(stored.retries())
-                .ejection(stored.ejection())
-                .limits(stored.limits())
-                .synchronization(stored.synchronization().map(_ -> ANY_SYNCHRONIZATION_HOOK))
-                .postgresql(stored.postgresql()
-                        .map(postgresql -> new PostgresSettings(FailoverPolicy.DEFAULT, postgresql.listeners())))
-                .webhook(stored.webhook().map(_ -> ANY_WEBHOOK))
-                .cache(stored.cache())
-                .mirror(stored.mirror())
-                .tls(stored.tls())
-                .build();
+    /** Returns the routing state with only these clusters. */
+    static RoutingState of(ClusterState state, Collection<ClusterSnapshot> clusters) {
+        return new RoutingState(
+                state.revision(),
+                state.regions().stream()
+                        .map(region -> new FeedRegion(
+                                region.id(),
+                                region.displayName(),
+                                region.zones(),
+                                state.off().regions().contains(region.id())))
+                        .toList(),
+                state.off().shares(),
+                clusters.stream()
+                        .collect(Collectors.toMap(stored -> stored.cluster().id(), RoutingProjection::of)),
+                state.globalPause().map(RoutingProjection::pause));
     }
 
-    /** Hedging uses the timing and probes the path, whose query may hold a key. The status shows the dependencies. */
-    private static HealthCheck check(HealthCheck stored) {
-        HealthCheck defaults = HealthCheck.DEFAULT;
-        return new HealthCheck(
-                stored.type(),
-                stored.path().split("\\?", 2)[0],
-                defaults.expectedStatus(),
-                defaults.port(),
-                defaults.tlsVerify(),
-                stored.interval(),
-                stored.fastInterval(),
-                stored.timeout(),
-                defaults.rise(),
-                stored.fall(),
-                defaults.jitter(),
-                defaults.degradedAfter(),
-                defaults.authorization(),
-                defaults.http(),
-                defaults.tcp(),
-                defaults.certificate(),
-                defaults.grpc(),
-                defaults.redis(),
-                defaults.dns(),
-                defaults.heartbeat(),
-                defaults.flapDamping(),
-                stored.dependsOn(),
-                defaults.serverName(),
-                defaults.postgresql(),
-                Map.of());
+    /** Returns the cluster as gateways receive it. */
+    public static FeedCluster of(ClusterSnapshot stored) {
+        ClusterSettings settings = stored.cluster().settings();
+        return new FeedCluster(
+                stored.cluster().id(),
+                routing(stored),
+                stored.nodes().stream().map(node -> node(stored, node)).toList(),
+                stored.off(),
+                new FeedCluster.Status(
+                        stored.lacksServingNode(),
+                        stored.unavailable(),
+                        settings.check().dependsOn(),
+                        stored.primary().map(primary -> primaryStatus(primary, settings)),
+                        sparesStatus(stored)));
     }
 
-    /** The failure of a rollout or restart can quote the values of PostgreSQL parameters. */
-    private static ClusterPrimary primary(ClusterPrimary stored) {
-        return new ClusterPrimary(
-                stored.cluster(),
-                stored.record()
-                        .with(MaintenanceTasks.NONE)
-                        .withBlocked(stored.record().blocked().map(RoutingProjection::rejection)),
-                stored.paused(),
+    private static ClusterRouting routing(ClusterSnapshot stored) {
+        ClusterSettings settings = stored.cluster().settings();
+        if (settings.postgresql().isPresent()) {
+            return new PostgresRouting(
+                    settings.postgresql().get().listeners(),
+                    stored.primary().map(primary -> postgresPrimary(primary.record())));
+        }
+        return new HttpRouting(
+                settings.routes(),
+                settings.protocol(),
+                settings.tls().orElse(NodeTls.DEFAULT),
+                settings.balancing(),
+                settings.retries(),
+                settings.ejection(),
+                settings.limits(),
+                check(settings.check()),
+                settings.cache(),
+                stored.cachePurge().orElse(Revision.NONE),
+                settings.mirror());
+    }
+
+    /** Omits the query of the path, which may hold a key. */
+    private static HttpRouting.Check check(HealthCheck check) {
+        return new HttpRouting.Check(check.path().split("\\?", 2)[0], check.timeout(), check.maxDetectionTime());
+    }
+
+    private static PostgresPrimary postgresPrimary(PrimaryRecord record) {
+        PrimaryAvailability known =
+                record.primaryState().confirmed() ? PrimaryAvailability.CONFIRMED : PrimaryAvailability.UNCONFIRMED;
+        PrimaryAvailability availability = switch (record.phase()) {
+            // PgBouncer would count a held connection as a failed login when it is paused.
+            case FENCING -> record.awaitsPoolers() ? known : PrimaryAvailability.UNCONFIRMED;
+            case PROMOTING -> PrimaryAvailability.PROMOTING;
+            case STEADY, SUSPECTED, REPOINTING, VERIFYING, RECOVERING, BLOCKED -> known;
+        };
+        return new PostgresPrimary(
+                record.fencingToken(), record.primaryState().primary(), availability, record.pendingReinit());
+    }
+
+    private static FeedNode node(ClusterSnapshot cluster, Node node) {
+        Optional<NodeHealth> health = cluster.healthOf(node.id());
+        return new FeedNode(
+                node.id(),
+                node.cluster(),
+                node.region(),
+                node.zone(),
+                node.address(),
+                node.failover().agent(),
+                node.labels(),
+                node.failover().tier(),
+                health.filter(NodeHealth::routable).isPresent(),
+                traffic(cluster, node),
+                node.weight() == 0 ? Optional.of(traffic(cluster, node.withWeight(1))) : Optional.empty(),
+                new FeedNode.Status(
+                        node.weight(),
+                        cluster.roleOf(node.id()),
+                        node.adminState(),
+                        node.phase(cluster.cluster().settings(), health),
+                        health.map(verdict -> new FeedNode.Verdict(
+                                verdict.status(), verdict.degraded(), verdict.since(), verdict.reason()))));
+    }
+
+    private static FeedNode.Traffic traffic(ClusterSnapshot cluster, Node node) {
+        return new FeedNode.Traffic(
+                cluster.isInService(node),
+                cluster.takesTraffic(node),
+                cluster.couldTakeTraffic(node),
+                cluster.effectiveWeight(node),
+                cluster.isInactiveSpare(node) ? 0 : node.weight() * ClusterSnapshot.FULL_SHARE);
+    }
+
+    private static PrimaryStatus primaryStatus(ClusterPrimary stored, ClusterSettings settings) {
+        PrimaryRecord record = stored.record();
+        return new PrimaryStatus(
+                record.phase(),
+                record.since(),
+                record.phase().description(),
+                record.fencingToken().epoch(),
+                record.primaryState().primary(),
+                settings.postgresql().map(_ -> record.primaryState().guaranteed()),
+                record.blocked().map(RoutingProjection::blocked),
+                stored.paused().map(RoutingProjection::pause),
                 stored.scheduled(),
-                HookRuns.NONE,
-                stored.version());
+                record.possibleDataLosses().stream()
+                        .map(PendingDataLossCheck::formerPrimary)
+                        .toList(),
+                record.drift().durabilityRisks());
     }
 
-    /** A failed verification quotes the response of the hook or the agent. */
-    private static Rejection rejection(Rejection stored) {
-        return stored.code() == Rejection.Code.VERIFICATION_FAILED
-                ? new Rejection(stored.code(), "the new primary could not be verified; see the journal for details")
-                : stored;
+    /** Omits the reason of a failed verification, which quotes the response of the hook or the agent. */
+    private static PrimaryStatus.Blocked blocked(Rejection rejection) {
+        String reason = rejection.code() == Rejection.Code.VERIFICATION_FAILED
+                ? "the new primary could not be verified; see the journal for details"
+                : rejection.reason();
+        return new PrimaryStatus.Blocked(rejection.code(), reason, BlockedFailoverRemedies.forCode(rejection.code()));
     }
 
-    private static ClusterSpares spares(ClusterSpares stored) {
-        // The reason why a takeover is blocked quotes the response of the hook.
-        List<PendingSpareWork.Takeover> takeovers = stored.pendingWork().takeovers().stream()
-                .map(takeover -> takeover.blocked().isEmpty()
-                        ? takeover
-                        : takeover.blockedBy("the webhook has not succeeded; see the journal for details"))
-                .toList();
-        return new ClusterSpares(
-                stored.cluster(),
-                stored.epoch(),
-                stored.active(),
-                stored.shortfall(),
-                stored.paused(),
-                new PendingSpareWork(takeovers, List.of(), List.of()),
-                stored.version());
+    private static Optional<SparesStatus> sparesStatus(ClusterSnapshot stored) {
+        if (stored.cluster().settings().redundancy() != Redundancy.N_PLUS_ONE) {
+            return Optional.empty();
+        }
+        ClusterSpares spares =
+                stored.spares().orElse(ClusterSpares.none(stored.cluster().id()));
+        return Optional.of(new SparesStatus(
+                spares.epoch(),
+                spares.shortfall(),
+                spares.active().stream()
+                        .map(active -> new SparesStatus.Active(active.spare(), active.replacedNode(), active.since()))
+                        .toList(),
+                spares.pendingWork().takeovers().stream()
+                        .map(RoutingProjection::activating)
+                        .toList(),
+                spares.paused().map(RoutingProjection::pause)));
+    }
+
+    /** Omits the reason why the takeover is blocked, which quotes the response of the hook. */
+    private static SparesStatus.Activating activating(Takeover takeover) {
+        return new SparesStatus.Activating(
+                takeover.spare(),
+                takeover.replacedNode(),
+                takeover.blocked().map(_ -> "the webhook has not succeeded; see the journal for details"));
+    }
+
+    private static PauseStatus pause(ClusterPrimary.Pause pause) {
+        return new PauseStatus(pause.by(), pause.reason(), pause.since());
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.platform.feed;
 
-import dev.holdfast.api.RoutingPoll;
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.RoutingPoll;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.platform.store.StoreException;
 import java.io.IOException;

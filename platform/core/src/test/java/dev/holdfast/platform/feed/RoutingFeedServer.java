@@ -2,8 +2,8 @@ package dev.holdfast.platform.feed;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.api.RoutingPoll;
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.RoutingPoll;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.Revision;

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
-import dev.holdfast.api.RoutingPoll;
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.HttpRouting;
+import dev.holdfast.api.feed.PostgresRouting;
+import dev.holdfast.api.feed.RoutingPoll;
+import dev.holdfast.api.feed.RoutingUpdate;
+import dev.holdfast.api.gateway.PrimaryStatus;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.StoreFixtures;
@@ -30,6 +33,7 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -322,8 +326,9 @@ class RoutingFeedTest {
                  "webhook": {"fence": "http://h/SECRET", "promote": "http://h/SECRET", "verify": "http://h/SECRET",
                              "rejoin": "http://h/SECRET", "authorization": "SECRET", "hooks": HOOKS}}""";
         JsonMapper json = HoldfastJson.jsonMapper();
-        ObjectNode document = json.valueToTree(ClusterSettings.DEFAULT);
+        ObjectNode document = json.valueToTree(ClusterSettings.DEFAULT.withRedundancy(Redundancy.N_PLUS_ONE));
         document.setAll((ObjectNode) json.readTree(secrets.replace("HOOKS", hooks)));
+        ClusterSettings settings = json.treeToValue(document, ClusterSettings.class);
         HookRun run = new HookRun(
                 "f",
                 "ask",
@@ -345,12 +350,14 @@ class RoutingFeedTest {
                 PendingSpareWork.Step.FENCING,
                 Instant.EPOCH,
                 Optional.of("SECRET"));
+        ClusterId wiki = new ClusterId("wiki");
         MaintenanceTasks tasks = MaintenanceTasks.NONE.with(
                 new MaintenanceTasks.Rollout("digest", Set.of(), MaintenanceTasks.Rollout.Stage.STOPPED, "SECRET"));
         store.change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
                     .about(BLOG));
-            change.put(new Cluster(BLOG, json.treeToValue(document, ClusterSettings.class), Revision.NONE));
+            change.put(new Cluster(BLOG, settings, Revision.NONE));
+            change.put(new Cluster(wiki, settings.withPostgresql(Optional.empty()), Revision.NONE));
             change.put(ClusterSpares.none(BLOG)
                     .withPendingWork(new PendingSpareWork(List.of(takeover), List.of(), List.of(run))));
             return change.put(new ClusterPrimary(
@@ -368,18 +375,26 @@ class RoutingFeedTest {
         String sent = json.writeValueAsString(snapshot());
 
         assertThat(sent).doesNotContain("SECRET");
-        assertThat(json.readValue(sent, RoutingUpdate.class).state().clusters()).hasEntrySatisfying(BLOG, blog -> {
-            ClusterSettings settings = blog.cluster().settings();
-            assertThat(settings.check().path()).isEqualTo("/up");
-            assertThat(settings.check().dependsOn()).containsExactly(SHOP);
-            assertThat(settings.synchronization()).isPresent();
-            assertThat(settings.webhook()).isPresent();
-            assertThat(settings.postgresql().orElseThrow().listeners().readWrite())
-                    .contains(5000);
-            PrimaryRecord received = blog.primary().orElseThrow().record();
-            assertThat(received.blocked().map(Rejection::code)).contains(Rejection.Code.VERIFICATION_FAILED);
-            assertThat(received)
-                    .isEqualTo(record.transitionTo(FailoverPhase.BLOCKED, Instant.EPOCH, received.blocked()));
-        });
+        assertThat(json.readValue(sent, RoutingUpdate.class).state().clusters())
+                .hasEntrySatisfying(wiki, cluster -> {
+                    assertThat(((HttpRouting) cluster.routing()).check().path()).isEqualTo("/up");
+                    assertThat(cluster.status().dependsOn()).containsExactly(SHOP);
+                })
+                .hasEntrySatisfying(BLOG, cluster -> {
+                    assertThat(((PostgresRouting) cluster.routing()).listeners().readWrite())
+                            .contains(5000);
+                    assertThat(cluster.status()
+                                    .primary()
+                                    .flatMap(PrimaryStatus::blocked)
+                                    .map(PrimaryStatus.Blocked::code))
+                            .contains(Rejection.Code.VERIFICATION_FAILED);
+                    assertThat(cluster.status()
+                                    .spares()
+                                    .orElseThrow()
+                                    .activating()
+                                    .getFirst()
+                                    .blocked())
+                            .isPresent();
+                });
     }
 }

@@ -2,19 +2,18 @@ package dev.holdfast.platform.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.RoutingPoll;
-import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.feed.RoutingPoll;
+import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.state.ClusterState;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -24,12 +23,12 @@ class UpdateStreamTest {
 
     private static final JsonMapper JSON = HoldfastJson.jsonMapper();
     private static final RoutingPoll POLL = new RoutingPoll("gateway", Revision.NONE, "stream", Revision.NONE);
-    private static final RoutingUpdate UNCHANGED = delta(ClusterState.EMPTY, Optional.empty());
+    private static final RoutingUpdate UNCHANGED = delta(RoutingState.EMPTY, Optional.empty());
 
     @Test
     void repeatsUpdatesAsEmptyLinesAndEndsWithTheFirstChange() throws Exception {
-        RoutingUpdate silent = delta(ClusterState.EMPTY, Optional.of(Instant.EPOCH));
-        RoutingUpdate changed = delta(new ClusterState(new Revision(1), List.of(), Map.of()), Optional.empty());
+        RoutingUpdate silent = delta(RoutingState.EMPTY, Optional.of(Instant.EPOCH));
+        RoutingUpdate changed = delta(RoutingState.EMPTY.withRevision(new Revision(1)), Optional.empty());
         Iterator<RoutingUpdate> updates =
                 List.of(UNCHANGED, silent, silent, changed, changed).iterator();
 
@@ -56,7 +55,7 @@ class UpdateStreamTest {
         return out.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
-    private static RoutingUpdate delta(ClusterState state, Optional<Instant> observersSilentSince) {
+    private static RoutingUpdate delta(RoutingState state, Optional<Instant> observersSilentSince) {
         return new RoutingUpdate("stream", false, state, Set.of(), observersSilentSince);
     }
 

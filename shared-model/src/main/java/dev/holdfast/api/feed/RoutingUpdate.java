@@ -1,7 +1,6 @@
-package dev.holdfast.api;
+package dev.holdfast.api.feed;
 
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.state.ClusterState;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +18,7 @@ import java.util.Set;
 public record RoutingUpdate(
         String stream,
         boolean snapshot,
-        ClusterState state,
+        RoutingState state,
         Set<ClusterId> deleted,
         Optional<Instant> observersSilentSince) {
 

@@ -1,4 +1,4 @@
-package dev.holdfast.api;
+package dev.holdfast.api.feed;
 
 import dev.holdfast.model.id.Revision;
 import java.net.URLEncoder;

@@ -1,4 +1,4 @@
-package dev.holdfast.gateway.control.status;
+package dev.holdfast.platform.feed;
 
 import dev.holdfast.model.replication.Rejection;
 
