@@ -129,10 +129,6 @@ public record ClusterDeclaration(
                 tls);
     }
 
-    public ClusterDeclaration with(HealthCheck newCheck, Optional<RestartHook> hook) {
-        return with().check(newCheck).restart(hook).build();
-    }
-
     /** Returns the failover policy; empty if the cluster has no primary. */
     public Optional<FailoverPolicy> failoverPolicy() {
         return postgresql
@@ -141,34 +137,29 @@ public record ClusterDeclaration(
                         .map(WebhookSettings::toFailoverPolicy));
     }
 
-    public ClusterDeclaration withDrivers(
-            Optional<PostgresSettings> newPostgresql, Optional<WebhookSettings> newWebhook) {
-        return with().postgresql(newPostgresql).webhook(newWebhook).build();
-    }
-
-    /** Returns the declaration that corresponds to these settings and nodes, with secrets masked. */
+    /** Returns the declaration that corresponds to these settings and nodes. */
     public static ClusterDeclaration of(ClusterId id, ClusterSettings settings, List<NodeSpec> nodes) {
-        ClusterSettings masked = settings.withMaskedSecrets();
+
         return new ClusterDeclaration(
                 Optional.of(id),
-                masked.redundancy(),
-                masked.routes(),
-                masked.protocol(),
-                masked.check(),
-                masked.balancing(),
-                masked.retries(),
-                masked.ejection(),
-                masked.limits(),
-                masked.drainTimeout(),
-                masked.synchronization(),
-                masked.restart(),
-                masked.postgresql(),
-                masked.publish(),
-                masked.webhook(),
-                masked.spares(),
-                masked.cache(),
-                masked.mirror(),
-                masked.tls(),
+                settings.redundancy(),
+                settings.routes(),
+                settings.protocol(),
+                settings.check(),
+                settings.balancing(),
+                settings.retries(),
+                settings.ejection(),
+                settings.limits(),
+                settings.drainTimeout(),
+                settings.synchronization(),
+                settings.restart(),
+                settings.postgresql(),
+                settings.publish(),
+                settings.webhook(),
+                settings.spares(),
+                settings.cache(),
+                settings.mirror(),
+                settings.tls(),
                 nodes);
     }
 }

@@ -12,6 +12,7 @@ import dev.holdfast.platform.operation.polling.StepCalls;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.time.Duration;
@@ -37,8 +38,9 @@ class BackupConfiguration {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     @Bean
-    JobClient jobClient(RestClient.Builder builder, Credentials credentials) {
-        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
+    JobClient jobClient(RestClient.Builder builder, Credentials credentials, SecretFiles secrets) {
+        HttpClients clients =
+                new HttpClients(HttpClients.sendingSecrets(builder, secrets), CONNECT_TIMEOUT, credentials);
         Map<Endpoint, BackupAgentApi> agents = new ConcurrentHashMap<>();
         return new JobClient(address -> agents.computeIfAbsent(
                 address, _ -> clients.agentClient(BackupAgentApi.class, address, RESPONSE_TIMEOUT)));

@@ -17,7 +17,6 @@ import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
@@ -283,7 +282,7 @@ public final class BackupQueries {
             }
             return Optional.of(status);
         } catch (RestClientException e) {
-            problems.add("The agent of " + node.id() + " is unreachable: " + CallFailures.describe(e));
+            problems.add(JobClient.describeFailure(node, e));
             return Optional.empty();
         }
     }

@@ -1,17 +1,16 @@
 package dev.holdfast.failover.client;
 
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.secret.SecretFileException;
 import dev.holdfast.platform.web.WriteRequest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.web.client.RestClientException;
 
@@ -21,7 +20,7 @@ import org.springframework.web.client.RestClientException;
  * @param idempotencyKey the idempotency key, which is unique to this request and the same for each retry
  * @param authorization the value of the Authorization header, which is a secret
  */
-public record HookRequest(String url, Optional<String> authorization, String idempotencyKey, Map<String, ?> document) {
+public record HookRequest(String url, Optional<Secret> authorization, String idempotencyKey, Map<String, ?> document) {
 
     /** Retryable client errors: Request Timeout, Too Early and Too Many Requests. Conflict is a rejection. */
     private static final Set<Integer> RETRYABLE_STATUSES = Set.of(408, 425, 429);
@@ -51,18 +50,15 @@ public record HookRequest(String url, Optional<String> authorization, String ide
     /** Sends the request. Hook failures are returned, not thrown. */
     public Result send(HookClientFactory clients, Duration timeout) {
         try {
-            return clients.withTimeout(timeout)
-                    .post()
-                    .uri(URI.create(url))
+            return clients.post(url, authorization, timeout)
                     .header(WriteRequest.IDEMPOTENCY_KEY_HEADER, idempotencyKey)
-                    .headers(headers ->
-                            authorization.ifPresent(secret -> headers.set(HttpHeaders.AUTHORIZATION, secret)))
-                    .contentType(MediaType.APPLICATION_JSON)
                     .body(document)
                     // Do not close the response automatically, because that would drain its body.
                     .exchangeForRequiredValue((request, response) -> toResult(response), false);
         } catch (RestClientException e) {
             return new Result(0, true, CallFailures.describe(e));
+        } catch (SecretFileException e) {
+            return new Result(0, true, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             return new Result(0, false, "invalid URL: " + e.getMessage());
         }
@@ -85,11 +81,5 @@ public record HookRequest(String url, Optional<String> authorization, String ide
             // The status alone determines the result.
             return "";
         }
-    }
-
-    /** Omits the secret. */
-    @Override
-    public String toString() {
-        return "HookRequest[url=" + url + ", key=" + idempotencyKey + "]";
     }
 }

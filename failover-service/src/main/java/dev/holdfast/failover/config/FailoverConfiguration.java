@@ -20,6 +20,7 @@ import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -70,8 +71,9 @@ class FailoverConfiguration {
     }
 
     @Bean
-    HookClientFactory hookCalls(RestClient.Builder builder, FailoverSettings settings) {
-        return new HttpClients(builder, settings.connectTimeout(), Credentials.NONE)::unauthenticatedClient;
+    HookClientFactory hookCalls(RestClient.Builder builder, FailoverSettings settings, SecretFiles secrets) {
+        return new HookClientFactory(
+                new HttpClients(builder, settings.connectTimeout(), Credentials.NONE)::unauthenticatedClient, secrets);
     }
 
     /** Uses one virtual thread per in-flight command. The total number of nodes bounds the thread count. */
@@ -131,8 +133,8 @@ class FailoverConfiguration {
     }
 
     @Bean
-    PoolerReconciler poolerReconciler(ReconcilerRuntime runtime, ClusterStateReplica replica) {
-        return new PoolerReconciler(runtime, replica);
+    PoolerReconciler poolerReconciler(ReconcilerRuntime runtime, ClusterStateReplica replica, SecretFiles secrets) {
+        return new PoolerReconciler(runtime, replica, secrets);
     }
 
     @Bean

@@ -10,6 +10,7 @@ import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.maintenance.PrimaryRequests;
 import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.client.ServiceReplicas;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.operation.Operation;
@@ -72,7 +73,7 @@ public record PlanActions(
 
     private CallResult callHttp(Operation operation, PlanRun run, DrStep step) {
         DrStep.HttpCall call = step.http().orElseThrow();
-        Optional<String> secret = store.read(view -> DrPlan.require(view, run.plan()))
+        Optional<Secret> secret = store.read(view -> DrPlan.require(view, run.plan()))
                 .declaration()
                 .step(step.id())
                 .flatMap(DrStep::secret);

@@ -15,6 +15,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.operation.polling.PolledStep;
+import dev.holdfast.platform.secret.SecretFileException;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationStep;
@@ -66,6 +67,13 @@ public final class JobClient {
 
     public BackupAgentApi agentOf(Node node) {
         return agents.clientFor(node.failover().agent().orElseThrow());
+    }
+
+    /** Describes a call that got no response. */
+    public static String describeFailure(Node node, RestClientException failure) {
+        return failure.getCause() instanceof SecretFileException
+                ? "Cannot send the repository's settings to " + node.id() + ": " + failure.getMessage()
+                : "The agent of " + node.id() + " is unreachable: " + CallFailures.describe(failure);
     }
 
     /** Starts or polls the job. */
@@ -173,7 +181,7 @@ public final class JobClient {
                 errors.addFirst("On " + node.id() + ": " + CallFailures.detailOrBody(e.getResponseBodyAsString()));
                 break;
             } catch (RestClientException e) {
-                errors.add("The agent of " + node.id() + " is unreachable: " + CallFailures.describe(e));
+                errors.add(describeFailure(node, e));
             }
         }
         return uninitialized.orElseThrow(() -> new ProblemException(

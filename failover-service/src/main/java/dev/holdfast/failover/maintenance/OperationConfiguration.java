@@ -3,6 +3,7 @@ package dev.holdfast.failover.maintenance;
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
@@ -15,6 +16,7 @@ import dev.holdfast.platform.operation.OperationTypes;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
@@ -50,6 +52,7 @@ class OperationConfiguration {
             OperationSettings settings,
             ServiceDirectory services,
             Credentials credentials,
+            SecretFiles secrets,
             ExecutorService operationCalls,
             FailoverCommands failoverCommands,
             MeterRegistry meters) {
@@ -66,7 +69,7 @@ class OperationConfiguration {
                                 meters)),
                         clients.clientsByAddress(
                                 GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
-                        new RestartHookClient(hooks::unauthenticatedClient),
+                        new RestartHookClient(new HookClientFactory(hooks::unauthenticatedClient, secrets)),
                         failoverCommands::submit),
                 settings.timings(),
                 operationCalls,

@@ -1,22 +1,18 @@
 package dev.holdfast.failover.maintenance;
 
+import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.client.HookRequest;
 import dev.holdfast.failover.maintenance.decision.Action;
 import dev.holdfast.failover.maintenance.decision.OperationObservations.RestartResult;
 import dev.holdfast.platform.client.CallFailures;
+import dev.holdfast.platform.secret.SecretFileException;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.web.WriteRequest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpResponse;
-import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
 /** Calls the hooks that restart nodes. Retries use the same idempotency key. */
@@ -29,9 +25,9 @@ public final class RestartHookClient {
 
     private static final int IN_PROGRESS_STATUS = 202;
 
-    private final Function<Duration, RestClient> clients;
+    private final HookClientFactory clients;
 
-    public RestartHookClient(Function<Duration, RestClient> clients) {
+    public RestartHookClient(HookClientFactory clients) {
         this.clients = clients;
     }
 
@@ -44,19 +40,16 @@ public final class RestartHookClient {
                 "node", action.node().value(),
                 "address", action.address().toString());
         try {
-            return clients.apply(action.hook().timeout())
-                    .post()
-                    .uri(URI.create(url))
+            return clients.post(
+                            url, action.hook().authorization(), action.hook().timeout())
                     .header(WriteRequest.IDEMPOTENCY_KEY_HEADER, operation + "-" + action.node())
-                    .headers(headers -> action.hook()
-                            .authorization()
-                            .ifPresent(secret -> headers.set(HttpHeaders.AUTHORIZATION, secret)))
-                    .contentType(MediaType.APPLICATION_JSON)
                     .body(body)
                     // Do not close the response automatically, because that would drain its body.
                     .exchangeForRequiredValue((request, response) -> toResult(response), false);
         } catch (RestClientException e) {
             return new RestartResult.Unknown(CallFailures.describe(e));
+        } catch (SecretFileException e) {
+            return new RestartResult.Unknown(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             return new RestartResult.Rejected("invalid restart hook URL: " + e.getMessage());
         }

@@ -2,6 +2,7 @@ package dev.holdfast.failover.pooler;
 
 import dev.holdfast.model.policy.Pooler;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.platform.secret.SecretFiles;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,10 +33,12 @@ final class AdminSession implements AutoCloseable {
 
     private final PoolerTarget target;
     private final String name;
+    private final SecretFiles secrets;
     private volatile @Nullable Connection connection;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    AdminSession(PoolerTarget target, String name) {
+    AdminSession(PoolerTarget target, String name, SecretFiles secrets) {
+        this.secrets = secrets;
         this.target = target;
         this.name = name;
     }
@@ -46,8 +49,8 @@ final class AdminSession implements AutoCloseable {
      * @return whether that is final, because the session that may pause it had already ended
      * @throws SQLException if the database may still be paused
      */
-    static boolean resume(PoolerTarget target, String pausingSession) throws SQLException {
-        try (AdminSession session = new AdminSession(target, "holdfast-resume")) {
+    static boolean resume(PoolerTarget target, String pausingSession, SecretFiles secrets) throws SQLException {
+        try (AdminSession session = new AdminSession(target, "holdfast-resume", secrets)) {
             session.connect();
             boolean ended = !session.hasClient(pausingSession);
             try {
@@ -71,7 +74,7 @@ final class AdminSession implements AutoCloseable {
         Pooler pooler = target.pooler();
         Properties login = new Properties();
         login.setProperty("user", pooler.user());
-        login.setProperty("password", pooler.password().orElse(""));
+        login.setProperty("password", pooler.password().map(secrets::reveal).orElse(""));
         login.setProperty("ApplicationName", name);
         login.setProperty("preferQueryMode", "simple");
         login.setProperty("maxResultBuffer", "32M");

@@ -11,6 +11,7 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
@@ -40,6 +41,7 @@ final class PauseAttempt implements Runnable {
     private final ReconcilerRuntime runtime;
     private final Supplier<ClusterState> cache;
     private final ReconcileContext context;
+    private final SecretFiles secrets;
     private final ClusterId cluster;
     private final List<Pooler> poolers;
     private final long epoch;
@@ -58,12 +60,14 @@ final class PauseAttempt implements Runnable {
             Supplier<ClusterState> cache,
             ClusterPrimary stored,
             ClusterSettings settings,
-            ReconcileContext context) {
+            ReconcileContext context,
+            SecretFiles secrets) {
         FailoverPolicy.Timing timing = settings.failoverPolicy().orElseThrow().timing();
         Instant now = context.now();
         this.runtime = runtime;
         this.cache = cache;
         this.context = context;
+        this.secrets = secrets;
         this.cluster = stored.cluster();
         this.poolers = settings.poolers();
         this.epoch = stored.record().fencingToken().epoch();
@@ -122,7 +126,7 @@ final class PauseAttempt implements Runnable {
                 .forEach((pooler, reason) -> problems.add("cannot resolve " + pooler.address() + ": " + reason));
         List<AdminSession> sessions = resolved.results().values().stream()
                 .flatMap(List::stream)
-                .map(target -> new AdminSession(target, sessionName))
+                .map(target -> new AdminSession(target, sessionName, secrets))
                 .toList();
         try {
             // Sessions are opened before the obligation is stored, so that whoever fulfills it can see them.
@@ -216,7 +220,9 @@ final class PauseAttempt implements Runnable {
     /** Returns whether all databases have been resumed. */
     private boolean resume() {
         Map<PoolerTarget, String> failures = ParallelCalls.run(
-                        toResume, AdminSession.RESUME_TIMEOUT, target -> AdminSession.resume(target, sessionName))
+                        toResume,
+                        AdminSession.RESUME_TIMEOUT,
+                        target -> AdminSession.resume(target, sessionName, secrets))
                 .failures();
         failures.forEach(
                 (target, reason) -> log.warn("Cannot resume PgBouncer {} of cluster {}: {}", target, cluster, reason));

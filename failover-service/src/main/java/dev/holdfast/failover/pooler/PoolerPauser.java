@@ -6,6 +6,7 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +16,13 @@ public final class PoolerPauser {
 
     private final ReconcilerRuntime runtime;
     private final Supplier<ClusterState> cache;
+    private final SecretFiles secrets;
     private @Nullable PauseAttempt attempt;
 
-    public PoolerPauser(ReconcilerRuntime runtime, Supplier<ClusterState> cache) {
+    public PoolerPauser(ReconcilerRuntime runtime, Supplier<ClusterState> cache, SecretFiles secrets) {
         this.runtime = runtime;
         this.cache = cache;
+        this.secrets = secrets;
     }
 
     /**
@@ -29,7 +32,7 @@ public final class PoolerPauser {
      */
     public void pause(ClusterPrimary stored, ClusterSettings settings, ReconcileContext context) {
         if (attempt == null || !attempt.serves(stored.record())) {
-            attempt = new PauseAttempt(runtime, cache, stored, settings, context);
+            attempt = new PauseAttempt(runtime, cache, stored, settings, context, secrets);
             Thread.ofVirtual().name("pooler-pause-" + stored.cluster()).start(attempt);
         }
     }

@@ -10,6 +10,7 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
 
     private final ReconcilerRuntime runtime;
     private final ClusterStateReplica replica;
+    private final SecretFiles secrets;
     private final Map<ClusterId, Signal> signals = new ConcurrentHashMap<>();
 
     /** The clusters that may have a pause. */
@@ -64,9 +66,10 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
         }
     }
 
-    public PoolerReconciler(ReconcilerRuntime runtime, ClusterStateReplica replica) {
+    public PoolerReconciler(ReconcilerRuntime runtime, ClusterStateReplica replica, SecretFiles secrets) {
         this.runtime = runtime;
         this.replica = replica;
+        this.secrets = secrets;
     }
 
     /** Returns the controller of this reconciler, which is not started yet. */
@@ -126,7 +129,8 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
         var calls = ParallelCalls.run(
                 snapshot.pauses(),
                 AdminSession.RESUME_TIMEOUT,
-                pause -> AdminSession.resume(snapshot.withCurrentCredentials(pause.target()), pause.sessionName()));
+                pause -> AdminSession.resume(
+                        snapshot.withCurrentCredentials(pause.target()), pause.sessionName(), secrets));
         List<PoolerPause> fulfilled = calls.results().entrySet().stream()
                 .filter(entry -> entry.getValue() || snapshot.isPastGracePeriod(entry.getKey()))
                 .map(Map.Entry::getKey)

@@ -147,7 +147,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
                         new ConsistencyChecker(
                                 id, clients.agents(), clients.executor(), ConsistencyChecker.RETRY_INTERVAL, wake),
                         deferrable,
-                        new PoolerPauser(runtime, replica::state)),
+                        new PoolerPauser(runtime, replica::state, clients.web().secrets())),
                 metrics);
     }
 

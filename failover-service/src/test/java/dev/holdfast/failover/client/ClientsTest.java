@@ -22,10 +22,12 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.operation.OperationId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -223,14 +225,17 @@ class ClientsTest {
     }
 
     private RestartResult restart(URI hook, Duration timeout) {
-        return new RestartHookClient(clients::unauthenticatedClient)
+        return new RestartHookClient(new HookClientFactory(clients::unauthenticatedClient, SecretFiles.NONE))
                 .call(
                         new OperationId(new UUID(0, 1)),
                         new Action.CallRestartHook(
                                 NODE,
                                 new ClusterId("shop"),
                                 new Endpoint("127.0.0.1", 8081),
-                                new RestartHook(hook + "/restart/{node}", timeout, Optional.of("Bearer hook-secret"))));
+                                new RestartHook(
+                                        hook + "/restart/{node}",
+                                        timeout,
+                                        Optional.of(Secret.of("Bearer hook-secret")))));
     }
 
     private static Action.SetAdminState setAdminStateAction() {

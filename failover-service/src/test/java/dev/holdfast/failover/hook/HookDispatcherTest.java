@@ -2,6 +2,7 @@ package dev.holdfast.failover.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.hook.FailoverHook.OnFailure;
 import dev.holdfast.model.hook.FailoverHook.When;
@@ -11,8 +12,10 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.secret.SecretFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +40,10 @@ class HookDispatcherTest {
     private HookDispatcher newDispatcher() {
         return new HookDispatcher(
                 new ClusterId("db"),
-                new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient,
+                new HookClientFactory(
+                        new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)
+                                ::unauthenticatedClient,
+                        SecretFiles.NONE),
                 executor,
                 System::nanoTime,
                 finished::release);
@@ -67,7 +73,12 @@ class HookDispatcherTest {
 
     private FailoverPolicy policy(String name, Duration timeout) {
         return FailoverPolicy.DEFAULT.with(List.of(new FailoverHook(
-                name, server.url("/notify"), When.AFTER, timeout, OnFailure.CONTINUE, Optional.of("Bearer secret"))));
+                name,
+                server.url("/notify"),
+                When.AFTER,
+                timeout,
+                OnFailure.CONTINUE,
+                Optional.of(Secret.of("Bearer secret")))));
     }
 
     private HookResult awaitResult(HookRun run, FailoverPolicy policy) throws InterruptedException {

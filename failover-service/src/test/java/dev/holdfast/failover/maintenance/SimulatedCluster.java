@@ -9,6 +9,7 @@ import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.maintenance.api.OperationCommands;
 import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.maintenance.decision.OperationTimeouts;
@@ -42,6 +43,7 @@ import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -191,9 +193,11 @@ public final class SimulatedCluster {
                                 () -> Map.of("health", this::probe),
                                 ServiceReplicas.newSelector("test", new SimpleMeterRegistry()))),
                         () -> Map.of(GATEWAY, (GatewayNodesApi) this::queryGateway),
-                        new RestartHookClient(timeout -> RestClient.builder()
-                                .requestFactory(this::hookRequest)
-                                .build()),
+                        new RestartHookClient(new HookClientFactory(
+                                timeout -> RestClient.builder()
+                                        .requestFactory(this::hookRequest)
+                                        .build(),
+                                SecretFiles.NONE)),
                         (cluster, request) -> Optional.empty()),
                 TIMINGS,
                 Runnable::run,

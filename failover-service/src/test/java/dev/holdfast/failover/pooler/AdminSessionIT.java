@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Pooler;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.testing.FreePort;
 import dev.holdfast.testing.PgBouncer;
 import dev.holdfast.testing.TestCertificate;
@@ -28,7 +30,7 @@ class AdminSessionIT {
         Pooler pooler = new Pooler(
                 new Endpoint(host, port),
                 PgBouncer.ADMIN,
-                Optional.of(PgBouncer.ADMIN_PASSWORD),
+                Optional.of(Secret.of(PgBouncer.ADMIN_PASSWORD)),
                 List.of(database),
                 tls);
         return new PoolerTarget(pooler, new Endpoint("127.0.0.1", port), database);
@@ -38,15 +40,15 @@ class AdminSessionIT {
     void resumesAnUnusedWildcardDatabaseIdempotently() throws Exception {
         PoolerTarget target = target("localhost", "my-db", Optional.empty());
         try (PgBouncer bouncer = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.empty());
-                AdminSession session = new AdminSession(target, "pausing")) {
-            assertThat(AdminSession.resume(target, "pausing")).isTrue();
+                AdminSession session = new AdminSession(target, "pausing", SecretFiles.NONE)) {
+            assertThat(AdminSession.resume(target, "pausing", SecretFiles.NONE)).isTrue();
             session.connect();
             session.pause();
 
-            assertThat(AdminSession.resume(target, "pausing")).isFalse();
+            assertThat(AdminSession.resume(target, "pausing", SecretFiles.NONE)).isFalse();
 
             assertThat(bouncer.execute("pgbouncer", "RESUME \"my-db\"")).contains("is not paused");
-            assertThat(AdminSession.resume(target, "other")).isTrue();
+            assertThat(AdminSession.resume(target, "other", SecretFiles.NONE)).isTrue();
         }
     }
 
@@ -61,7 +63,8 @@ class AdminSessionIT {
                 List.of("my-db"),
                 Optional.empty());
         try (PgBouncer _ = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.empty())) {
-            assertThatThrownBy(() -> AdminSession.resume(new PoolerTarget(viewer, target.instance(), "my-db"), "other"))
+            assertThatThrownBy(() -> AdminSession.resume(
+                            new PoolerTarget(viewer, target.instance(), "my-db"), "other", SecretFiles.NONE))
                     .hasMessageContaining("admin access needed");
         }
     }
@@ -71,7 +74,8 @@ class AdminSessionIT {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 PgBouncer bouncer = new PgBouncer(
                         "127.0.0.1", port, "host=127.0.0.1 port=" + server.getLocalPort(), Optional.empty());
-                AdminSession session = new AdminSession(target("localhost", "app", Optional.empty()), "pausing")) {
+                AdminSession session =
+                        new AdminSession(target("localhost", "app", Optional.empty()), "pausing", SecretFiles.NONE)) {
             session.connect();
             server.setSoTimeout(30_000);
             Process client = bouncer.client("psql", "-Xc", "SELECT 1", "app").start();
@@ -95,14 +99,15 @@ class AdminSessionIT {
         Optional<NodeTls> trusted =
                 Optional.of(new NodeTls(Optional.empty(), true, Optional.of(certificate.certificate())));
         try (PgBouncer _ = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.of(certificate))) {
-            assertThat(AdminSession.resume(target("pooler.test", "app", trusted), "none"))
+            assertThat(AdminSession.resume(target("pooler.test", "app", trusted), "none", SecretFiles.NONE))
                     .isTrue();
-            assertThat(AdminSession.resume(target("other.test", "app", Optional.empty()), "none"))
+            assertThat(AdminSession.resume(target("other.test", "app", Optional.empty()), "none", SecretFiles.NONE))
                     .isTrue();
-            assertThatThrownBy(() -> AdminSession.resume(target("other.test", "app", trusted), "none"))
+            assertThatThrownBy(
+                            () -> AdminSession.resume(target("other.test", "app", trusted), "none", SecretFiles.NONE))
                     .hasMessageContaining("other.test");
-            assertThatThrownBy(() ->
-                            AdminSession.resume(target("pooler.test", "app", Optional.of(NodeTls.DEFAULT)), "none"))
+            assertThatThrownBy(() -> AdminSession.resume(
+                            target("pooler.test", "app", Optional.of(NodeTls.DEFAULT)), "none", SecretFiles.NONE))
                     .hasMessageContaining("PKIX");
         }
     }
@@ -110,8 +115,8 @@ class AdminSessionIT {
     @Test
     void doesNotFallBackToPlainTextIfTlsIsDeclared() throws Exception {
         try (PgBouncer _ = new PgBouncer("127.0.0.1", port, NO_SERVER, Optional.empty())) {
-            assertThatThrownBy(
-                            () -> AdminSession.resume(target("localhost", "app", Optional.of(NodeTls.DEFAULT)), "none"))
+            assertThatThrownBy(() -> AdminSession.resume(
+                            target("localhost", "app", Optional.of(NodeTls.DEFAULT)), "none", SecretFiles.NONE))
                     .hasMessageContaining("does not support SSL");
         }
     }

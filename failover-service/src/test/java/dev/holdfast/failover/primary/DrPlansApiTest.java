@@ -21,6 +21,7 @@ import dev.holdfast.failover.drplan.model.DrPlanReadiness;
 import dev.holdfast.failover.drplan.model.RecordedReadiness;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -223,7 +224,7 @@ class DrPlansApiTest extends FailoverApiTestBase {
         mvc.perform(declaration(step.formatted("b.test/y", "***"))).andExpect(status().is(422));
 
         DrPlan stored = CLUSTERS.store.read(view -> DrPlan.require(view, new DrPlanId("plan-" + db)));
-        assertThat(stored.declaration().steps().getFirst().secret()).hasValue("Bearer s3cret");
+        assertThat(stored.declaration().steps().getFirst().secret()).hasValue(Secret.of("Bearer s3cret"));
         for (ResultActions response : List.of(
                 read(plan()), read(plan() + "/runbook"), send("operate", plan() + "/executions?dryRun=true", ""))) {
             response.andExpect(status().isOk()).andExpect(content().string(not(containsString("s3cret"))));

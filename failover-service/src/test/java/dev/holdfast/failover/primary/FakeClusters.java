@@ -34,6 +34,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,8 +70,9 @@ final class FakeClusters {
     private volatile Duration clockOffset = Duration.ZERO;
     final InMemoryClusterStateStore store = new InMemoryClusterStateStore(this::now);
     private final Map<NodeId, FakeAgent> agents = new ConcurrentHashMap<>();
-    final HookClientFactory web =
-            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient;
+    final HookClientFactory web = new HookClientFactory(
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient,
+            SecretFiles.NONE);
     final AgentClientFactory agentClients = address -> agent(new NodeId(address.host()));
 
     /** Returns the store's time: the system time plus the offset. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.failover.pooler.PoolerEvent;
 import dev.holdfast.failover.pooler.PoolerPause;
 import dev.holdfast.failover.pooler.PoolerReconciler;
@@ -22,8 +23,10 @@ import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Pooler;
 import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.testing.FreePort;
 import dev.holdfast.testing.PgBouncer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -193,7 +196,7 @@ class PoolerSwitchoverIT {
     @Test
     void alertsUntilThePasswordIsCorrected() throws Exception {
         leavePaused();
-        declare(pooler.withPassword(Optional.of("wrong")));
+        declare(SecretFields.map(pooler, _ -> Secret.of("wrong")));
         PoolerReconciler resumer = startResumer();
 
         awaitEvent(PoolerEvent.POOLER_RESUME_FAILED);
@@ -224,7 +227,7 @@ class PoolerSwitchoverIT {
         return new Pooler(
                 Endpoint.parse(address),
                 PgBouncer.ADMIN,
-                Optional.of(PgBouncer.ADMIN_PASSWORD),
+                Optional.of(Secret.of(PgBouncer.ADMIN_PASSWORD)),
                 List.of("app"),
                 Optional.empty());
     }
@@ -247,7 +250,7 @@ class PoolerSwitchoverIT {
     }
 
     private PoolerReconciler startResumer() {
-        PoolerReconciler reconciler = new PoolerReconciler(replica.runtime(), replica.cache());
+        PoolerReconciler reconciler = new PoolerReconciler(replica.runtime(), replica.cache(), SecretFiles.NONE);
         Controller<ClusterId> controller =
                 reconciler.newController(ControllerReplica.TIMINGS.controllerOptions("poolers", 1));
         controller.start();

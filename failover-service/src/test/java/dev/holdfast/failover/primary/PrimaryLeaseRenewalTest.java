@@ -21,6 +21,7 @@ import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -57,7 +58,8 @@ class PrimaryLeaseRenewalTest {
                                     "test",
                                     System::nanoTime,
                                     new SimpleMeterRegistry()),
-                            () -> ClusterState.EMPTY)),
+                            () -> ClusterState.EMPTY,
+                            SecretFiles.NONE)),
             new FailoverMetrics(new SimpleMeterRegistry(), clusters.store));
 
     private Runnable beforeReconciling = () -> {};

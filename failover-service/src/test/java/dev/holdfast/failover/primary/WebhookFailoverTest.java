@@ -15,6 +15,7 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.secret.Secret;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ class WebhookFailoverTest {
                 Optional.of(service.server.url("/rejoin")),
                 Optional.empty(),
                 Duration.ofMillis(500),
-                Optional.of("Bearer secret"),
+                Optional.of(Secret.of("Bearer secret")),
                 new FailoverPolicy.Timing(
                         Duration.ofMillis(200),
                         Duration.ofSeconds(1),

@@ -25,6 +25,7 @@ import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
@@ -41,8 +42,9 @@ final class SpareFixtures {
     static final PrimaryTimings TIMINGS =
             new PrimaryTimings(Duration.ofMillis(200), Duration.ofSeconds(2), Duration.ofSeconds(1));
 
-    static final HookClientFactory HOOK_CLIENTS =
-            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient;
+    static final HookClientFactory HOOK_CLIENTS = new HookClientFactory(
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Credentials.NONE)::unauthenticatedClient,
+            SecretFiles.NONE);
 
     private SpareFixtures() {}
 

@@ -2,6 +2,7 @@ package dev.holdfast.failover.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.hook.HookServer;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
@@ -16,9 +17,11 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -78,10 +81,12 @@ class SpareWebhookDriverTest {
                     new ReconcilerRuntime(
                             crashingStore, fixture.store, name, fixture::nanos, new SimpleMeterRegistry()),
                     fixture.stateReplica,
-                    timeout -> {
-                        crashIfDue(true);
-                        return SpareFixtures.HOOK_CLIENTS.withTimeout(timeout);
-                    });
+                    new HookClientFactory(
+                            timeout -> {
+                                crashIfDue(true);
+                                return SpareFixtures.HOOK_CLIENTS.clients().apply(timeout);
+                            },
+                            SecretFiles.NONE));
         }
 
         private void crashIfDue(boolean isStep) {
@@ -129,7 +134,7 @@ class SpareWebhookDriverTest {
                     Optional.of(server.url("/rejoin")),
                     Optional.empty(),
                     Duration.ofSeconds(1),
-                    Optional.of("Bearer secret"),
+                    Optional.of(Secret.of("Bearer secret")),
                     FailoverPolicy.Timing.DEFAULT,
                     FailoverPolicy.Flapping.DEFAULT,
                     List.of(hook("before", FailoverHook.When.BEFORE), hook("after", FailoverHook.When.AFTER)));

@@ -2,6 +2,7 @@ package dev.holdfast.health.observer;
 
 import dev.holdfast.health.probe.NettyProber;
 import dev.holdfast.health.probe.Prober;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.NodeHeartbeats;
@@ -87,7 +88,8 @@ class ObserverConfiguration {
             Scheduler checkLoop,
             Scheduler publishing,
             Scheduler heartbeats,
-            MeterRegistry meters) {
+            MeterRegistry meters,
+            SecretFiles secrets) {
         ObserverContext context = new ObserverContext(
                 store,
                 heartbeatTracker::sendHeartbeat,
@@ -98,7 +100,8 @@ class ObserverConfiguration {
                 System::nanoTime,
                 Clock.systemUTC(),
                 new SplittableRandom(),
-                meters);
+                meters,
+                secrets);
         return new LocalObserver(
                 settings,
                 isolation.settings(),

@@ -1,6 +1,7 @@
 package dev.holdfast.health.observer;
 
 import dev.holdfast.health.probe.Prober;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ObserverRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,4 +27,5 @@ record ObserverContext(
         LongSupplier nanoClock,
         InstantSource clock,
         RandomGenerator random,
-        MeterRegistry meters) {}
+        MeterRegistry meters,
+        SecretFiles secrets) {}

@@ -12,10 +12,12 @@ import dev.holdfast.health.verdict.ObserverAssignment;
 import dev.holdfast.health.watch.OpinionListener;
 import dev.holdfast.health.watch.OpinionTracker;
 import dev.holdfast.health.watch.RestoredState;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.health.ProbeResult;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
@@ -30,14 +32,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /** A running observer. Checks the nodes in the topology, forms opinions, and publishes them. */
 final class ObserverRuntime implements OpinionListener, Disposable {
+
+    private static final int SECRET_RELOAD_SECONDS = 2;
 
     private final OpinionTracker tracker;
     private final ProbeScheduler scheduler;
@@ -46,15 +53,21 @@ final class ObserverRuntime implements OpinionListener, Disposable {
     private final ObserverId self;
     private final Prober prober;
     private final MultiGauge downNodes;
+    private final CheckResolver resolver;
+    private final Scheduler reloads;
+    private final Disposable.Swap reload = Disposables.swap();
     private List<Observer> observers = List.of();
     private Map<NodeId, Revision> versions = Map.of();
-    private boolean hasTopology;
+    private Optional<ClusterState> topology = Optional.empty();
+    private Map<ClusterId, HealthCheck> checks = Map.of();
     private volatile Map<NodeId, CheckTarget> targets = Map.of();
 
     ObserverRuntime(
             ObserverSettings self, IsolationSettings isolation, ObserverContext context, RestoredState restored) {
         this.self = self.id();
         this.prober = context.prober();
+        this.resolver = new CheckResolver(context.secrets());
+        this.reloads = context.heartbeats();
         this.tracker = new OpinionTracker(self.id(), isolation, context.clock(), this, restored);
         this.scheduler = new ProbeScheduler(
                 context.prober(),
@@ -88,9 +101,12 @@ final class ObserverRuntime implements OpinionListener, Disposable {
     /** Starts checking the nodes in this state that are assigned to this observer. Called in revision order. */
     synchronized void applyState(ClusterState state) {
         tracker.setDependencies(DependencyEvaluator.evaluate(state));
-        targets = CheckTarget.allIn(state);
-        hasTopology = true;
-        scheduler.setTargets(assignedTargets());
+        topology = Optional.of(state);
+        applyChecks(state, resolver.resolve(state));
+        if (resolver.hasSeenReference() && reload.get() == null) {
+            reload.update(reloads.schedulePeriodically(
+                    this::reloadSecrets, SECRET_RELOAD_SECONDS, SECRET_RELOAD_SECONDS, TimeUnit.SECONDS));
+        }
         Map<NodeId, Revision> latest = nodes(state).collect(Collectors.toUnmodifiableMap(Node::id, Node::version));
         // If a node is deleted and redeclared between two reads of the feed, only its version shows it. The store has
         // then lost the published opinion, even if other observers have since produced a verdict.
@@ -111,6 +127,21 @@ final class ObserverRuntime implements OpinionListener, Disposable {
                 true);
     }
 
+    private synchronized void reloadSecrets() {
+        topology.ifPresent(state -> {
+            Map<ClusterId, HealthCheck> latest = resolver.resolve(state);
+            if (!latest.equals(checks)) {
+                applyChecks(state, latest);
+            }
+        });
+    }
+
+    private void applyChecks(ClusterState state, Map<ClusterId, HealthCheck> latest) {
+        checks = latest;
+        targets = CheckTarget.allIn(state, latest);
+        scheduler.setTargets(assignedTargets());
+    }
+
     private static Stream<Node> nodes(ClusterState state) {
         return state.clusters().values().stream().flatMap(snapshot -> snapshot.nodes().stream());
     }
@@ -128,7 +159,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
     private synchronized void updateObservers(List<Observer> current) {
         observers = current;
         // The heartbeat may arrive before the topology, and an empty target list would withdraw all stored opinions.
-        if (hasTopology) {
+        if (topology.isPresent()) {
             scheduler.setTargets(assignedTargets());
         }
     }
@@ -181,6 +212,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
 
     @Override
     public void dispose() {
+        reload.dispose();
         heartbeat.dispose();
         scheduler.dispose();
         publisher.dispose();

@@ -1,5 +1,7 @@
 package dev.holdfast.health.probe;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -20,12 +22,13 @@ import java.util.Map;
  */
 public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, HealthCheck check, NodeTls tls) {
 
-    public static CheckTarget of(Cluster cluster, Node node) {
+    /** @param check the cluster's check, with values in place of references to secret files */
+    static CheckTarget of(Cluster cluster, HealthCheck check, Node node) {
         return new CheckTarget(
                 node.id(),
                 cluster.id(),
                 node.address(),
-                cluster.settings().check().forRegion(node.region()),
+                check.forRegion(node.region()),
                 cluster.settings().tls().orElse(NodeTls.DEFAULT));
     }
 
@@ -34,14 +37,16 @@ public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, Heal
         return new Endpoint(address.host(), check.port().orElse(address.port()));
     }
 
-    /** Returns the nodes of all clusters, regardless of their admin state. */
-    public static Map<NodeId, CheckTarget> allIn(ClusterState state) {
+    /** Returns the nodes of the clusters that have an entry in {@code checks}, regardless of their admin state. */
+    public static Map<NodeId, CheckTarget> allIn(ClusterState state, Map<ClusterId, HealthCheck> checks) {
         Map<NodeId, CheckTarget> targets = new HashMap<>();
-        for (ClusterSnapshot snapshot : state.clusters().values()) {
+        checks.forEach((id, check) -> {
+            ClusterSnapshot snapshot = requireNonNull(state.clusters().get(id));
+
             for (Node node : snapshot.nodes()) {
-                targets.put(node.id(), of(snapshot.cluster(), node));
+                targets.put(node.id(), of(snapshot.cluster(), check, node));
             }
-        }
+        });
         return Map.copyOf(targets);
     }
 }

@@ -22,8 +22,8 @@ final class ProbeRequestEncoder {
         headers.put("Host", check.serverName().orElseGet(() -> hostHeader(target)));
         headers.put("User-Agent", "holdfast-health-check");
         headers.put("Accept", "*/*");
-        headers.putAll(http.headers());
-        check.authorization().ifPresent(secret -> headers.put("Authorization", secret));
+        http.headers().forEach((name, value) -> headers.put(name, value.reveal()));
+        check.authorization().ifPresent(secret -> headers.put("Authorization", secret.reveal()));
         StringBuilder request = new StringBuilder(http.method() + " " + requestPath(check) + " HTTP/1.1\r\n");
         headers.forEach(
                 (name, value) -> request.append(name).append(": ").append(value).append("\r\n"));

@@ -27,7 +27,7 @@ final class RedisProbe implements ProtocolProbe {
         HealthCheck check = target.check();
         Optional<RedisCheck.Role> role = check.redis().flatMap(RedisCheck::role);
         String request = check.authorization()
-                        .map(password -> encodeCommand("AUTH", password))
+                        .map(password -> encodeCommand("AUTH", password.reveal()))
                         .orElse("")
                 + encodeCommand("PING")
                 + role.map(any -> encodeCommand("ROLE")).orElse("");

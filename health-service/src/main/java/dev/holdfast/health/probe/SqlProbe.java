@@ -178,7 +178,7 @@ final class SqlProbe implements ProtocolProbe {
         HealthCheck declared = target.check();
         Properties login = new Properties();
         login.setProperty("user", check.user());
-        declared.authorization().ifPresent(password -> login.setProperty("password", password));
+        declared.authorization().ifPresent(password -> login.setProperty("password", password.reveal()));
         login.setProperty("ApplicationName", "holdfast-health-check");
         login.setProperty(
                 "options",

@@ -2,6 +2,7 @@ package dev.holdfast.health.observer;
 
 import dev.holdfast.health.isolation.IsolationSettings;
 import dev.holdfast.model.health.ObserverId;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -28,7 +29,8 @@ public final class IdleObserver {
                 () -> 0,
                 () -> Instant.EPOCH,
                 new Random(1),
-                new SimpleMeterRegistry());
+                new SimpleMeterRegistry(),
+                SecretFiles.NONE);
         return new LocalObserver(
                 new ObserverSettings(new ObserverId("health-1"), "zone-a", 3),
                 new IsolationSettings(Duration.ofSeconds(10), 3),

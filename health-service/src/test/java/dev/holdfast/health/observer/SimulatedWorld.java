@@ -27,6 +27,7 @@ import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.StateChange;
@@ -69,6 +70,8 @@ final class SimulatedWorld {
     final Map<ObserverId, Replica> replicas = new HashMap<>();
     final Map<NodeId, NodeBehavior> behaviors = new HashMap<>();
 
+    SecretFiles secrets = SecretFiles.NONE;
+
     SimulatedWorld(long seed) {
         this.random = new Random(seed);
     }
@@ -97,7 +100,8 @@ final class SimulatedWorld {
                     () -> time.now(TimeUnit.NANOSECONDS),
                     clock,
                     new Random(random.nextLong()),
-                    new SimpleMeterRegistry());
+                    new SimpleMeterRegistry(),
+                    secrets);
             ObserverRuntime started = new ObserverRuntime(
                     settings,
                     new IsolationSettings(Duration.ofSeconds(10), 3),

@@ -34,6 +34,6 @@ class CheckTargetTest {
                 new ClusterId("shop"),
                 ClusterSettings.DEFAULT.toBuilder().check(CHECK).build(),
                 Revision.NONE);
-        return CheckTarget.of(cluster, StoreFixtures.node("node-1", "shop", region, "a"));
+        return CheckTarget.of(cluster, CHECK, StoreFixtures.node("node-1", "shop", region, "a"));
     }
 }

@@ -14,6 +14,7 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.postgres.Digest;
 import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.secret.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Maintains the scripts that {@code archive_command} and {@code restore_command} run. They work without the agent, so
@@ -40,6 +42,10 @@ final class WalArchive {
     private static final int WAL_PAGE_SIZE = 8192;
 
     private static final Duration POLL_LIMIT = Duration.ofDays(365);
+
+    /** Includes the secrets, so that the scripts are rewritten when one changes. */
+    private static final JsonMapper FINGERPRINTS =
+            HoldfastJson.writingSecrets(HoldfastJson.jsonMapper(), Secret::reveal);
 
     private final LocalServer local;
     private final Repositories repositories;
@@ -62,13 +68,12 @@ final class WalArchive {
         scripts.select(location);
         String database = local.dataDirectory().readControlFile().systemIdentifier();
         BackupSettings settings = location.settings();
-        String fingerprint = HoldfastJson.jsonMapper()
-                .writeValueAsString(List.of(
-                        location.repository(),
-                        settings.engine(),
-                        settings.pgbackrest(),
-                        settings.parallelism(),
-                        local.settings().data().toString()));
+        String fingerprint = FINGERPRINTS.writeValueAsString(List.of(
+                location.repository(),
+                settings.engine(),
+                settings.pgbackrest(),
+                settings.parallelism(),
+                local.settings().data().toString()));
         String owner = "# Written by the Holdfast node-agent for database " + database;
         String header = owner + " with settings " + Digest.of(fingerprint, 8) + "\n";
         Optional<String> script = scripts.read(location);

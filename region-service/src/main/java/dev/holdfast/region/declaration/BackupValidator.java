@@ -7,18 +7,17 @@ import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.GcsBucket;
-import dev.holdfast.model.backup.RepositoryName;
-import dev.holdfast.model.backup.S3Bucket;
-import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.operation.CronSchedules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Validates the backup settings of a PostgreSQL cluster, and resolves their masked secrets. */
+/** Validates the backup settings of a PostgreSQL cluster. */
 public final class BackupValidator {
 
     private static final String FIELD = "postgresql.backup.";
@@ -95,7 +94,9 @@ public final class BackupValidator {
                 field,
                 "must set exactly one of directory, s3, azure and gcs");
         violations.addIf(
-                unmasked(repository.encryptionKey())
+                repository
+                        .encryptionKey()
+                        .flatMap(Secret::inlineValue)
                         .filter(key -> key.length() < MIN_KEY_LENGTH)
                         .isPresent(),
                 field + ".encryptionKey",
@@ -116,14 +117,18 @@ public final class BackupValidator {
                     field + ".azure",
                     "must set exactly one of accountKey and sasToken");
             violations.addIf(
-                    unmasked(container.accountKey())
+                    container
+                            .accountKey()
+                            .flatMap(Secret::inlineValue)
                             .filter(key -> key.length() % 4 != 0 || !key.matches("[A-Za-z0-9+/]+={0,2}"))
                             .isPresent(),
                     field + ".azure.accountKey",
                     "must be in Base64, as Azure shows it");
             // pgBackRest would quote a malformed token in its error.
             violations.addIf(
-                    unmasked(container.sasToken())
+                    container
+                            .sasToken()
+                            .flatMap(Secret::inlineValue)
                             .filter(token -> !Stream.of(token.split("&", -1))
                                     .allMatch(parameter -> parameter.matches("[^=]+=[^=]*")))
                             .isPresent(),
@@ -131,16 +136,15 @@ public final class BackupValidator {
                     "must be a URL-encoded query string, such as \"sv=VERSION&sig=SIGNATURE\"");
         });
         violations.addIf(
-                unmasked(repository.gcs().flatMap(GcsBucket::serviceAccountKey))
+                repository
+                        .gcs()
+                        .flatMap(GcsBucket::serviceAccountKey)
+                        .flatMap(Secret::inlineValue)
                         .filter(key ->
                                 !HoldfastJson.hasTextFields(key, List.of("client_email", "private_key", "token_uri")))
                         .isPresent(),
                 field + ".gcs.serviceAccountKey",
                 "must be the content of a JSON key file, with client_email, private_key and token_uri");
-    }
-
-    private static Optional<String> unmasked(Optional<String> secret) {
-        return secret.filter(value -> !value.equals(RestartHook.MASKED));
     }
 
     private static void parse(String field, Optional<String> text, Consumer<String> parser, Violations violations) {
@@ -152,54 +156,27 @@ public final class BackupValidator {
     }
 
     /**
-     * Replaces masked secrets with the stored ones. Adds a violation if there is none, or if the declaration changes the
-     * key of the repository in use, which would lose the only copy of the key that the backups need.
+     * Adds a violation if the declaration changes the key of a repository in use, which would lose the only copy of the
+     * key that the backups need.
+     *
+     * @param sameValue compares two secrets, so that a key can be moved to a file
      */
-    public static BackupSettings resolveSecrets(
-            BackupSettings declared, Optional<BackupSettings> stored, Violations violations) {
-        if (declared.repository() == null) {
-            return declared;
-        }
-        Map<RepositoryName, BackupRepository> before =
-                stored.map(BackupSettings::repositories).orElse(Map.of());
-        return declared.mapRepositories((name, repository) -> resolve(name, repository, before, violations));
-    }
-
-    /** A repository keeps its secrets when it moves from {@code secondRepository} to {@code repository}, or back. */
-    private static BackupRepository resolve(
-            RepositoryName name,
-            BackupRepository declared,
-            Map<RepositoryName, BackupRepository> stored,
+    public static void checkEncryptionKeys(
+            BackupSettings declared,
+            BackupSettings stored,
+            BiPredicate<Secret, Secret> sameValue,
             Violations violations) {
-        Optional<BackupRepository> sameLocation = stored.values().stream()
-                .filter(previous -> previous.location().equals(declared.location()))
-                .findFirst();
-        Optional<BackupRepository> before = sameLocation.or(() -> Optional.ofNullable(stored.get(name)));
-        BackupRepository resolved = declared.mapSecrets((field, value) -> {
-            if (!value.equals(RestartHook.MASKED)) {
-                return value;
-            }
-            // Stored credentials are never sent to another server.
-            Optional<String> secret = before.filter(previous ->
-                            field.equals("encryptionKey") || server(previous).equals(server(declared)))
-                    .map(previous -> previous.secrets().get(field));
-            violations.addIf(secret.isEmpty(), FIELD + name.field() + "." + field, HookSecretResolver.NO_STORED_SECRET);
-            return secret.orElse(value);
+        declared.repositories().forEach((name, repository) -> {
+            Optional<Secret> key = repository.encryptionKey();
+            violations.addIf(
+                    stored.repositories().values().stream()
+                            .filter(previous -> previous.location().equals(repository.location()))
+                            .map(BackupRepository::encryptionKey)
+                            .anyMatch(previous -> previous.isPresent() != key.isPresent()
+                                    || (key.isPresent() && !sameValue.test(previous.get(), key.get()))),
+                    FIELD + name.field() + ".encryptionKey",
+                    "cannot be changed, because the existing backups need it. Declare another location for the new key;"
+                            + " to correct a wrong key, remove postgresql.backup and declare it again");
         });
-        violations.addIf(
-                sameLocation
-                        .filter(previous -> !previous.encryptionKey().equals(resolved.encryptionKey()))
-                        .isPresent(),
-                FIELD + name.field() + ".encryptionKey",
-                "cannot be changed, because the existing backups need it. Declare another location for the new key;"
-                        + " to correct a wrong key, remove postgresql.backup and declare it again");
-        return resolved;
-    }
-
-    private static Optional<String> server(BackupRepository repository) {
-        return repository
-                .s3()
-                .map(S3Bucket::endpoint)
-                .or(() -> repository.azure().map(container -> container.endpoint() + " " + container.account()));
     }
 }

@@ -11,7 +11,6 @@ import dev.holdfast.model.check.PostgresCheck;
 import dev.holdfast.model.check.TcpCheck;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -34,24 +33,6 @@ public final class HealthCheckValidator {
     private static final String TLS_CHECK_TYPES = "TLS checks: HTTPS, TLS, and GRPC with grpc.tls";
 
     private HealthCheckValidator() {}
-
-    /**
-     * Returns the declared check with masked secrets replaced by the stored ones. No server comparison is needed,
-     * because the secret is sent only to the nodes of the cluster.
-     */
-    public static HealthCheck resolveSecret(HealthCheck declared, Optional<HealthCheck> stored, Violations violations) {
-        Map<String, String> storedHeaders =
-                stored.flatMap(HealthCheck::http).map(HttpCheck::headers).orElse(Map.of());
-        HealthCheck resolved = declared.withHttp(declared.http()
-                .map(http -> http.withHeaders(
-                        HookSecretResolver.resolve("check.http.headers", http.headers(), storedHeaders, violations))));
-        if (!HookSecretResolver.isMasked(declared.authorization())) {
-            return resolved;
-        }
-        Optional<String> secret = stored.flatMap(HealthCheck::authorization);
-        violations.addIf(secret.isEmpty(), "check.authorization", HookSecretResolver.NO_STORED_SECRET);
-        return resolved.withAuthorization(secret);
-    }
 
     static void check(HealthCheck check, ExistingResources existing, Violations violations) {
         checkDurations("check.", check, violations);

@@ -4,13 +4,10 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Pooler;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.traffic.NodeTls;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
-/** Validates the poolers of a PostgreSQL cluster, and resolves their masked passwords. */
+/** Validates the poolers of a PostgreSQL cluster. */
 public final class PoolerValidator {
 
     private static final String FIELD = "postgresql.poolers";
@@ -50,26 +47,5 @@ public final class PoolerValidator {
                     prefix + "tls.clientBundle",
                     "applies only to the nodes of HTTP clusters; remove it");
         }
-    }
-
-    /** Replaces each masked password with the one stored for the same address. Adds a violation if there is none. */
-    public static List<Pooler> resolveSecrets(List<Pooler> declared, List<Pooler> stored, Violations violations) {
-        List<Pooler> resolved = new ArrayList<>(declared);
-        for (int i = 0; i < declared.size(); i++) {
-            Pooler pooler = declared.get(i);
-            if (pooler != null && HookSecretResolver.isMasked(pooler.password())) {
-                Optional<String> password = stored.stream()
-                        .filter(before -> before.address().equals(pooler.address()))
-                        .findFirst()
-                        .flatMap(Pooler::password);
-                violations.addIf(
-                        password.isEmpty(),
-                        FIELD + "[" + i + "].password",
-                        "the masked value cannot be reused because no password is stored for this address;"
-                                + " send the full password");
-                resolved.set(i, pooler.withPassword(password));
-            }
-        }
-        return resolved;
     }
 }

@@ -4,6 +4,9 @@ import dev.holdfast.api.problem.DocumentProblems;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.secret.SecretFields;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
@@ -28,10 +31,12 @@ public final class DocumentProcessor {
 
     private final Validator validator;
     private final JsonMapper mapper;
+    private final SecretFiles files;
 
-    public DocumentProcessor(Validator validator, JsonMapper mapper) {
+    public DocumentProcessor(Validator validator, JsonMapper mapper, SecretFiles files) {
         this.validator = validator;
         this.mapper = mapper;
+        this.files = files;
     }
 
     /** Runs Bean Validation and returns all field-level violations. */
@@ -44,7 +49,16 @@ public final class DocumentProcessor {
         return violations;
     }
 
-    /** Applies a JSON merge patch. Throws a {@code ProblemException} if the result cannot be deserialized. */
+    /**
+     * Returns the declaration with each mask replaced by the stored secret. Adds a violation for each mask that cannot
+     * be replaced, and for each new reference to an unusable file.
+     */
+    public <T> T keepSecrets(T declared, Optional<? extends T> stored, Violations violations) {
+        files.checkReferences(declared, stored, violations::add);
+        return SecretFields.keep(declared, stored, violations::add);
+    }
+
+    /** Applies a JSON merge patch, and masks the secrets that it omits. Throws a {@code ProblemException} if the result cannot be deserialized. */
     public <T> T applyPatch(T declaration, JsonNode patch, Class<T> type) {
         try {
             T patched = mapper.treeToValue(MergePatch.apply(mapper.valueToTree(declaration), patch), type);
@@ -65,9 +79,19 @@ public final class DocumentProcessor {
         return mapper.convertValue(document, FIELD_MAP_TYPE);
     }
 
-    /** Returns the fields that differ. {@code before} is empty for a new resource. */
+    /** Returns the fields that differ, with secrets masked. {@code before} is empty for a new resource. */
     public Map<String, Object> diff(Optional<?> before, Object after) {
-        return DocumentDiff.between(before.map(this::toFieldMap).orElse(Map.of()), toFieldMap(after));
+        Map<String, Object> changes =
+                DocumentDiff.between(before.map(this::toFieldMap).orElse(Map.of()), toFieldMap(after));
+        for (SecretFields.Field field : SecretFields.of(after, before)) {
+            if (field.secret().file().isEmpty()
+                    && field.stored()
+                            .filter(old -> old.file().isEmpty() && !old.equals(field.secret()))
+                            .isPresent()) {
+                changes.put(field.path(), Map.of("to", Secret.MASK.toString()));
+            }
+        }
+        return changes;
     }
 
     private static String fieldPath(ConstraintViolation<?> violation) {

@@ -11,12 +11,11 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -29,10 +28,7 @@ import dev.holdfast.region.declaration.ClusterRemovals.Outage;
 import dev.holdfast.region.declaration.ClusterValidator;
 import dev.holdfast.region.declaration.Confirmation;
 import dev.holdfast.region.declaration.ExistingResources;
-import dev.holdfast.region.declaration.HealthCheckValidator;
-import dev.holdfast.region.declaration.HookSecretResolver;
 import dev.holdfast.region.declaration.NodeMapper;
-import dev.holdfast.region.declaration.PoolerValidator;
 import dev.holdfast.region.declaration.PrimaryValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
@@ -61,10 +57,12 @@ final class ClusterService {
 
     private final DocumentProcessor documents;
     private final TopologyChangeDescriber describer;
+    private final SecretFiles files;
 
-    ClusterService(DocumentProcessor documents, TopologyChangeDescriber describer) {
+    ClusterService(DocumentProcessor documents, TopologyChangeDescriber describer, SecretFiles files) {
         this.documents = documents;
         this.describer = describer;
+        this.files = files;
     }
 
     static Cluster require(StateView view, ClusterId id) {
@@ -108,8 +106,8 @@ final class ClusterService {
         preconditions.require("cluster " + id, existing.map(Cluster::version));
         Violations violations = new Violations();
         submitted.errors().forEach(error -> violations.add(error.field(), error.message()));
-        ClusterDeclaration declared =
-                resolveSecrets(submitted.declaration(), existing.map(Cluster::settings), violations);
+        ClusterDeclaration declared = documents.keepSecrets(
+                submitted.declaration(), existing.map(cluster -> toDeclaration(cluster, List.of())), violations);
         Optional<ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
         Set<NodeId> dynamicNodes =
                 dynamicNodeIds(change, id, before.map(ClusterSnapshot::nodes).orElse(List.of()));
@@ -117,10 +115,12 @@ final class ClusterService {
                 id, declared, existingResources(change, declared).withDynamicNodes(dynamicNodes), violations);
         before.map(snapshot -> snapshot.withNodes(declaredNodes(snapshot.nodes(), dynamicNodes)))
                 .ifPresent(snapshot -> PrimaryValidator.check(snapshot, declared, violations));
-        declared.postgresql()
-                .flatMap(PostgresSettings::backup)
-                .ifPresent(backup ->
-                        BackupValidator.checkUnshared(new BackupLocation(id, backup), change.clusters(), violations));
+        declared.postgresql().flatMap(PostgresSettings::backup).ifPresent(backup -> {
+            BackupValidator.checkUnshared(new BackupLocation(id, backup), change.clusters(), violations);
+            existing.flatMap(cluster -> cluster.settings().backup())
+                    .ifPresent(stored ->
+                            BackupValidator.checkEncryptionKeys(backup, stored, files::haveSameValue, violations));
+        });
         violations.throwIfAny();
         rejectDynamicNodes(dynamicNodes, declared, violations);
         violations.throwIfAny();
@@ -165,28 +165,6 @@ final class ClusterService {
             details.put("confirmed", String.join("; ", losses));
         }
         return details;
-    }
-
-    private static ClusterDeclaration resolveSecrets(
-            ClusterDeclaration submitted, Optional<ClusterSettings> stored, Violations violations) {
-        ClusterDeclaration declared = submitted.with(
-                HealthCheckValidator.resolveSecret(submitted.check(), stored.map(ClusterSettings::check), violations),
-                HookSecretResolver.resolve(submitted.restart(), stored.flatMap(ClusterSettings::restart), violations));
-        Optional<FailoverPolicy> policy = stored.flatMap(ClusterSettings::failoverPolicy);
-        Optional<PostgresSettings> postgresql = declared.postgresql().map(settings -> {
-            FailoverPolicy failover = settings.failover();
-            var hooks = HookSecretResolver.resolve("postgresql.failover.hooks", failover.hooks(), policy, violations);
-            return settings.with(failover.with(hooks))
-                    .withPoolers(PoolerValidator.resolveSecrets(
-                            settings.poolers(),
-                            stored.map(ClusterSettings::poolers).orElse(List.of()),
-                            violations))
-                    .withBackup(settings.backup()
-                            .map(backup -> BackupValidator.resolveSecrets(
-                                    backup, stored.flatMap(ClusterSettings::backup), violations)));
-        });
-        return declared.withDrivers(
-                postgresql, HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));
     }
 
     /** The validated result of applying a patch to {@code base}. */

@@ -1,10 +1,7 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.model.backup.BackupSettings;
-import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.declaration.ClusterChangePlan;
@@ -97,49 +94,9 @@ final class TopologyChangeDescriber {
                 + (nodes.size() > MAX_LISTED_IN_MESSAGE ? ", …)" : ")"));
     }
 
-    /** Reports that a secret was replaced, but never its value. */
     private Map<String, Object> settingsChanges(ClusterId id, ClusterChangePlan plan) {
-        Map<String, Object> changes = new LinkedHashMap<>(documents.diff(
-                plan.before().map(before -> toDeclaration(id, before)), toDeclaration(id, plan.settings())));
-        Map<String, String> before =
-                plan.before().map(TopologyChangeDescriber::secrets).orElse(Map.of());
-        secrets(plan.settings()).forEach((path, secret) -> {
-            if (before.containsKey(path) && !secret.equals(before.get(path))) {
-                changes.putIfAbsent(path, Map.of("to", RestartHook.MASKED));
-            }
-        });
-        return changes;
-    }
-
-    /** Returns the secrets of the health check, the hooks, the poolers and the backup repository by field path. */
-    private static Map<String, String> secrets(ClusterSettings settings) {
-        Map<String, String> secrets = new LinkedHashMap<>();
-        settings.check().authorization().ifPresent(secret -> secrets.put("check.authorization", secret));
-        settings.check()
-                .http()
-                .ifPresent(http ->
-                        http.headers().forEach((name, value) -> secrets.put("check.http.headers." + name, value)));
-        settings.restart()
-                .flatMap(RestartHook::authorization)
-                .ifPresent(secret -> secrets.put("restart.authorization", secret));
-        settings.webhook()
-                .flatMap(WebhookSettings::authorization)
-                .ifPresent(secret -> secrets.put("webhook.authorization", secret));
-        settings.hooks()
-                .forEach(hook -> hook.authorization()
-                        .ifPresent(secret -> secrets.put("failover.hooks[" + hook.name() + "].authorization", secret)));
-        settings.backup()
-                .map(BackupSettings::repositories)
-                .orElse(Map.of())
-                .forEach((name, repository) -> repository
-                        .secrets()
-                        .forEach((field, secret) ->
-                                secrets.put("postgresql.backup." + name.field() + "." + field, secret)));
-        settings.poolers()
-                .forEach(pooler -> pooler.password()
-                        .ifPresent(secret ->
-                                secrets.put("postgresql.poolers[" + pooler.address() + "].password", secret)));
-        return secrets;
+        return documents.diff(
+                plan.before().map(before -> toDeclaration(id, before)), toDeclaration(id, plan.settings()));
     }
 
     private static ClusterDeclaration toDeclaration(ClusterId id, ClusterSettings settings) {

@@ -9,14 +9,12 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,23 +89,6 @@ class HealthCheckValidatorTest {
 
         assertThat(validate(declared.check())).isEmpty();
         assertThat(declared.check().http().orElseThrow().expectedJson()).containsEntry("$.status", "UP");
-    }
-
-    @Test
-    void masksSecretAndResolvesItFromStoredCheck() {
-        ClusterSettings settings = declaration("{'authorization': 'Bearer me'}").toSettings();
-        HealthCheck masked = settings.withMaskedSecrets().check();
-        assertThat(masked.authorization()).contains("***");
-        assertThat(settings.check().toString()).doesNotContain("Bearer");
-
-        Violations none = new Violations();
-        assertThat(HealthCheckValidator.resolveSecret(masked, Optional.of(settings.check()), none))
-                .isEqualTo(settings.check());
-        assertThat(none.all()).isEmpty();
-        HealthCheckValidator.resolveSecret(masked, Optional.of(HealthCheck.DEFAULT), none);
-        assertThat(none.all())
-                .singleElement()
-                .satisfies(error -> assertThat(error.field()).isEqualTo("check.authorization"));
     }
 
     private static List<FieldError> validate(String check) {

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
-import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.policy.WebhookSettings;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -125,25 +126,20 @@ class WebhookValidatorTest {
                         "{" + spares + "'webhook': {" + HOOKS + ", 'authorization': 'Bearer it', 'hooks':"
                                 + " [{'name': 'ask', 'url': 'http://hooks/a', 'when': 'BEFORE', 'authorization': 'Bearer that'}]}}")
                 .toSettings();
-        ClusterDeclaration masked = ClusterDeclaration.of(MAIL, stored, List.of());
-        assertThat(HoldfastJson.jsonMapper().writeValueAsString(masked)).doesNotContain("Bearer");
+        Optional<WebhookSettings> masked = SecretFields.map(stored.webhook(), _ -> Secret.MASK);
 
         Violations none = new Violations();
-        Optional<WebhookSettings> restored =
-                HookSecretResolver.resolveWebhookSecrets(masked.webhook(), Optional.of(stored), none);
+        assertThat(SecretFields.keep(masked.orElseThrow(), stored.webhook(), none::add))
+                .isEqualTo(stored.webhook().orElseThrow());
         assertThat(none.all()).isEmpty();
-        assertThat(restored).isEqualTo(stored.webhook());
-        assertThat(restored.map(WebhookSettings::toFailoverPolicy)
-                        .flatMap(policy -> policy.hook("ask"))
-                        .flatMap(FailoverHook::authorization))
-                .contains("Bearer that");
 
         Violations elsewhere = new Violations();
-        Optional<WebhookSettings> moved = declaration(
+        WebhookSettings moved = declaration(
                         "{'webhook': {'fence': 'http://evil/{node}', 'promote': 'http://{address}/active', 'authorization': '***'}}")
-                .webhook();
-        HookSecretResolver.resolveWebhookSecrets(moved, Optional.of(stored), elsewhere);
-        assertThat(elsewhere.all()).extracting(FieldError::field).containsExactly("webhook.authorization");
+                .webhook()
+                .orElseThrow();
+        SecretFields.keep(moved, stored.webhook(), elsewhere::add);
+        assertThat(elsewhere.all()).extracting(FieldError::field).containsExactly("authorization");
     }
 
     private static List<FieldError> check(String document) {

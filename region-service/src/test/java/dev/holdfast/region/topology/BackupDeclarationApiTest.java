@@ -6,9 +6,9 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.backup.BackupRepository;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.S3Bucket;
-import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.region.ApiTest;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +52,8 @@ class BackupDeclarationApiTest extends ApiTest {
 
     private void assertStoredSecrets(String encryptionKey, String secretAccessKey) {
         BackupRepository repository = stored().orElseThrow().repository();
-        assertThat(repository.encryptionKey()).contains(encryptionKey);
-        assertThat(repository.s3().flatMap(S3Bucket::secretAccessKey)).contains(secretAccessKey);
+        assertThat(repository.encryptionKey()).contains(Secret.of(encryptionKey));
+        assertThat(repository.s3().flatMap(S3Bucket::secretAccessKey)).contains(Secret.of(secretAccessKey));
     }
 
     @Test
@@ -78,8 +78,7 @@ class BackupDeclarationApiTest extends ApiTest {
                 get("/api/v1/journal"));
 
         assertThat(responses).allSatisfy(response -> assertThat(body(response)).doesNotContain("SECRET"));
-        assertThat(body(get(PATH)))
-                .contains("\"encryptionKey\":\"" + RestartHook.MASKED, "\"secretAccessKey\":\"" + RestartHook.MASKED);
+        assertThat(body(get(PATH))).contains("\"encryptionKey\":\"***", "\"secretAccessKey\":\"***");
         assertStoredSecrets(KEY, "SECRET-access-key");
     }
 
@@ -179,7 +178,7 @@ class BackupDeclarationApiTest extends ApiTest {
     @Test
     void rejectsMaskWithoutStoredSecret() {
         expectProblem(
-                put(PATH, declaration(S3.replace(KEY, RestartHook.MASKED))),
+                put(PATH, declaration(S3.replace(KEY, "***"))),
                 422,
                 "validation-failed",
                 FIELD + "repository.encryptionKey");

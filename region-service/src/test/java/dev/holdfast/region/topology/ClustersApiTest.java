@@ -11,6 +11,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.region.ApiTest;
@@ -92,6 +93,27 @@ class ClustersApiTest extends ApiTest {
         assertThat(hookSecret()).hasValue("Bearer first");
     }
 
+    @Test
+    void rejectsReferenceToUnusableFile() {
+        MvcTestResult rejected = expectProblem(
+                put(PATH, withRestartHook("http://deployer", "secret-file:token")),
+                422,
+                "validation-failed",
+                "restart.authorization");
+
+        assertThat(body(rejected)).contains("holdfast.secret-files.directory is not set");
+    }
+
+    @Test
+    void doesNotReplayRequestWithAnotherSecret() {
+        expectSuccess(
+                put(PATH, withRestartHook("http://deployer", "Bearer first")).header("Idempotency-Key", "a"));
+
+        assertThat(put(PATH, withRestartHook("http://deployer", "Bearer second"))
+                        .header("Idempotency-Key", "a"))
+                .hasStatus(422);
+    }
+
     private static String withRestartHook(String url, String authorization) {
         return "{\"restart\": {\"url\": \"" + url + "\", \"authorization\": \"" + authorization + "\"}}";
     }
@@ -101,7 +123,8 @@ class ClustersApiTest extends ApiTest {
                 .orElseThrow()
                 .settings()
                 .restart()
-                .flatMap(RestartHook::authorization);
+                .flatMap(RestartHook::authorization)
+                .map(Secret::reveal);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdfast.region.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.region.ApiTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,11 +37,11 @@ class PoolerDeclarationApiTest extends ApiTest {
 
         ClusterSettings stored = store.read(
                 view -> view.cluster(new ClusterId("orders")).orElseThrow().settings());
-        assertThat(stored.poolers().getFirst().password()).contains("SECRET-2");
+        assertThat(stored.poolers().getFirst().password()).contains(Secret.of("SECRET-2"));
         assertThat(stored.toString()).doesNotContain("SECRET");
         assertThat(body(get(PATH))).contains("\"password\":\"***\"").doesNotContain("SECRET");
         assertThat(body(get("/api/v1/journal")))
-                .contains("postgresql.poolers[pooler:6432].password")
+                .contains("postgresql.poolers[0].password")
                 .doesNotContain("SECRET");
     }
 

@@ -10,6 +10,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.region.ApiTest;
@@ -142,7 +143,7 @@ class PostgresClustersApiTest extends ApiTest {
         expectSuccess(patch(PATH, hook("http://hooks/other", "Bearer second")));
         assertThat(secret()).isEqualTo("Bearer second");
         assertThat(lastEvent().entry().evidence().toString())
-                .contains("failover.hooks[ask].authorization")
+                .contains("failover.hooks[0].authorization")
                 .doesNotContain("Bearer second");
     }
 
@@ -156,6 +157,7 @@ class PostgresClustersApiTest extends ApiTest {
                 .flatMap(cluster -> cluster.settings().failoverPolicy())
                 .flatMap(policy -> policy.hook("ask"))
                 .flatMap(FailoverHook::authorization)
+                .map(Secret::reveal)
                 .orElseThrow();
     }
 

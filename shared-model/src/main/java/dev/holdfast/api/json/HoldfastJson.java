@@ -1,8 +1,10 @@
 package dev.holdfast.api.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.holdfast.model.secret.Secret;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.springframework.boot.convert.DurationStyle;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -52,6 +54,18 @@ public final class HoldfastJson {
         return configure(YAMLMapper.builder(new AliasRejectingYamlFactory())).build();
     }
 
+    /**
+     * Returns a copy of the mapper that does not mask secrets.
+     *
+     * @param form returns the text to write, such as {@link Secret#storedForm}
+     */
+    public static JsonMapper writingSecrets(JsonMapper mapper, Function<Secret, String> form) {
+        return mapper.rebuild()
+                .addModule(
+                        new SimpleModule("holdfast-secret-writer").addSerializer(Secret.class, new SecretWriter(form)))
+                .build();
+    }
+
     /** Returns whether the text is a JSON object with these string fields. No error quotes it, so it may be a secret. */
     public static boolean hasTextFields(String text, List<String> names) {
         try {
@@ -65,6 +79,7 @@ public final class HoldfastJson {
     /** Enables strict parsing and registers the project's types on a mapper of any format. */
     public static <B extends MapperBuilder<?, B>> B configure(B builder) {
         return builder.addModule(durationModule())
+                .addModule(new SimpleModule("holdfast-secrets").addDeserializer(Secret.class, new SecretReader()))
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -82,6 +97,34 @@ public final class HoldfastJson {
         return new SimpleModule("holdfast-durations")
                 .addSerializer(Duration.class, new DurationWriter())
                 .addDeserializer(Duration.class, new DurationReader());
+    }
+
+    private static final class SecretWriter extends StdSerializer<Secret> {
+
+        private final Function<Secret, String> form;
+
+        SecretWriter(Function<Secret, String> form) {
+            super(Secret.class);
+            this.form = form;
+        }
+
+        @Override
+        public void serialize(Secret value, JsonGenerator generator, SerializationContext context) {
+            generator.writeString(form.apply(value));
+        }
+    }
+
+    /** Accepts what a string accepts, such as an unquoted number in YAML. */
+    private static final class SecretReader extends StdDeserializer<Secret> {
+
+        SecretReader() {
+            super(Secret.class);
+        }
+
+        @Override
+        public Secret deserialize(JsonParser parser, DeserializationContext context) {
+            return Secret.of(context.readValue(parser, String.class));
+        }
     }
 
     private static final class DurationWriter extends StdSerializer<Duration> {

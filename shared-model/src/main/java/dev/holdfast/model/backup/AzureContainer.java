@@ -2,10 +2,13 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A container in Azure Blob Storage. Exactly one of {@code accountKey} and {@code sasToken} is set.
@@ -38,15 +41,16 @@ public record AzureContainer(
 
         Optional<
                         @Size(max = 1000)
-                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) String>
+                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) Secret>
                 accountKey,
 
         Optional<
                         @Size(max = 2000)
-                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) String>
+                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) Secret>
                 sasToken,
 
-        Optional<@Size(min = 1, max = 32_768) String> caCertificate) {
+        Optional<@Size(min = 1, max = 32_768) String> caCertificate)
+        implements SecretScope {
 
     public AzureContainer {
         endpoint = requireNonNullElse(endpoint, "https://blob.core.windows.net");
@@ -59,14 +63,8 @@ public record AzureContainer(
                 + path;
     }
 
-    AzureContainer withSecrets(Optional<String> newAccountKey, Optional<String> newSasToken) {
-        return new AzureContainer(
-                account, container, endpoint, path, pathStyle, newAccountKey, newSasToken, caCertificate);
-    }
-
-    /** Omits the credentials. */
     @Override
-    public String toString() {
-        return url();
+    public Set<String> secretRecipients() {
+        return Set.of(endpoint + " " + account);
     }
 }

@@ -1,12 +1,11 @@
 package dev.holdfast.model.backup;
 
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 
 /**
  * The location of backups and archived WAL: exactly one of a directory and three kinds of object store. Clusters can
@@ -25,7 +24,8 @@ public record BackupRepository(
         Optional<@Valid S3Bucket> s3,
         Optional<@Valid AzureContainer> azure,
         Optional<@Valid GcsBucket> gcs,
-        Optional<@Size(max = 1000) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String> encryptionKey) {
+        Optional<@Size(max = 1000) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) Secret> encryptionKey)
+        implements SecretScope {
 
     static final String PATH = "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+";
     static final String PATH_MESSAGE = "must be an absolute path without a trailing slash, such as \"/mnt/backups\"";
@@ -44,37 +44,11 @@ public record BackupRepository(
                 .orElse("");
     }
 
-    /**
-     * Returns a copy with each secret replaced.
-     *
-     * @param replace takes the path of the field, such as {@code s3.secretAccessKey}, and its value
-     */
-    public BackupRepository mapSecrets(BinaryOperator<String> replace) {
-        return new BackupRepository(
-                directory,
-                s3.map(bucket -> bucket.withSecretAccessKey(
-                        bucket.secretAccessKey().map(key -> replace.apply("s3.secretAccessKey", key)))),
-                azure.map(container -> container.withSecrets(
-                        container.accountKey().map(key -> replace.apply("azure.accountKey", key)),
-                        container.sasToken().map(token -> replace.apply("azure.sasToken", token)))),
-                gcs.map(bucket -> new GcsBucket(
-                        bucket.bucket(),
-                        bucket.path(),
-                        bucket.serviceAccountKey().map(key -> replace.apply("gcs.serviceAccountKey", key)))),
-                encryptionKey.map(key -> replace.apply("encryptionKey", key)));
+    @Override
+    public Optional<String> secretKey() {
+        return Optional.of(location());
     }
 
-    /** Returns the secrets by the path of their field. */
-    public Map<String, String> secrets() {
-        Map<String, String> secrets = new TreeMap<>();
-        mapSecrets((field, secret) -> {
-            secrets.put(field, secret);
-            return secret;
-        });
-        return secrets;
-    }
-
-    /** Omits the secrets. */
     @Override
     public String toString() {
         return location();

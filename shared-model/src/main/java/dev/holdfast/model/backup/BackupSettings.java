@@ -2,7 +2,6 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.hook.RestartHook;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -11,7 +10,6 @@ import jakarta.validation.constraints.NotNull;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /**
  * Backups and WAL archiving of a PostgreSQL cluster.
@@ -60,16 +58,5 @@ public record BackupSettings(
         Optional.ofNullable(repository).ifPresent(first -> repositories.put(RepositoryName.FIRST, first));
         secondRepository.ifPresent(second -> repositories.put(RepositoryName.SECOND, second));
         return repositories;
-    }
-
-    /** Returns a copy with each repository replaced. */
-    public BackupSettings mapRepositories(BiFunction<RepositoryName, BackupRepository, BackupRepository> replace) {
-        return withRepository(replace.apply(RepositoryName.FIRST, repository))
-                .withSecondRepository(secondRepository.map(second -> replace.apply(RepositoryName.SECOND, second)));
-    }
-
-    /** Returns a copy with secrets masked. */
-    public BackupSettings withMaskedSecrets() {
-        return mapRepositories((_, declared) -> declared.mapSecrets((_, _) -> RestartHook.MASKED));
     }
 }

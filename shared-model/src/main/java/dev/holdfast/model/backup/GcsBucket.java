@@ -2,6 +2,7 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.secret.Secret;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
@@ -22,7 +23,7 @@ public record GcsBucket(
         @Size(max = 500) @Pattern(regexp = BackupRepository.PREFIX, message = BackupRepository.PATH_MESSAGE)
         String path,
 
-        Optional<@Size(min = 1, max = 16_384) String> serviceAccountKey) {
+        Optional<@Size(min = 1, max = 16_384) Secret> serviceAccountKey) {
 
     public GcsBucket {
         path = requireNonNullElse(path, BackupRepository.DEFAULT_PREFIX);
@@ -30,11 +31,5 @@ public record GcsBucket(
 
     String url() {
         return "gs://" + bucket + path;
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return url();
     }
 }

@@ -2,11 +2,14 @@ package dev.holdfast.model.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A bucket of an S3-compatible object store, which must be reachable over TLS.
@@ -47,12 +50,13 @@ public record S3Bucket(
 
         Optional<
                         @Size(max = 1000)
-                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) String>
+                        @Pattern(regexp = BackupRepository.TOKEN, message = BackupRepository.TOKEN_MESSAGE) Secret>
                 secretAccessKey,
 
         Optional<@Valid WebIdentity> webIdentity,
 
-        Optional<@Size(min = 1, max = 32_768) String> caCertificate) {
+        Optional<@Size(min = 1, max = 32_768) String> caCertificate)
+        implements SecretScope {
 
     /**
      * A role that is assumed through {@code AssumeRoleWithWebIdentity} at sts.amazonaws.com.
@@ -85,13 +89,8 @@ public record S3Bucket(
         return endpoint + "/" + bucket + path;
     }
 
-    S3Bucket withSecretAccessKey(Optional<String> secret) {
-        return new S3Bucket(endpoint, bucket, region, path, pathStyle, accessKeyId, secret, webIdentity, caCertificate);
-    }
-
-    /** Omits the credentials. */
     @Override
-    public String toString() {
-        return url();
+    public Set<String> secretRecipients() {
+        return SecretScope.origins(endpoint);
     }
 }

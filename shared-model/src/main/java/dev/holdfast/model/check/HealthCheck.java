@@ -5,9 +5,9 @@ import static dev.holdfast.model.hook.RestartHook.CREDENTIAL_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.traffic.NodeTls;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
@@ -88,7 +88,7 @@ public record HealthCheck(
         @Min(1) @Max(100) Integer fall,
         @DecimalMin("0.0") @DecimalMax("0.5") Double jitter,
         Optional<@DurationMin(millis = 1) @DurationMax(minutes = 1) Duration> degradedAfter,
-        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization,
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) Secret> authorization,
         Optional<@Valid HttpCheck> http,
         Optional<@Valid TcpCheck> tcp,
         Optional<@Valid CertificateCheck> certificate,
@@ -200,12 +200,6 @@ public record HealthCheck(
                 || (type == CheckType.GRPC && grpc.orElse(GrpcCheck.DEFAULT).tls());
     }
 
-    /** Returns a copy with secrets masked. */
-    public HealthCheck withMaskedSecret() {
-        return withAuthorization(authorization.map(secret -> RestartHook.MASKED))
-                .withHttp(http.map(HttpCheck::withMaskedHeaders));
-    }
-
     /** Returns the check with the overrides of the region applied. */
     public HealthCheck forRegion(RegionId region) {
         RegionalCheck overrides = regions.get(region);
@@ -226,12 +220,5 @@ public record HealthCheck(
     /** Returns the base check and its variant for each region that has overrides. */
     public Stream<HealthCheck> regionalVariants() {
         return Stream.concat(Stream.of(this), regions.keySet().stream().map(this::forRegion));
-    }
-
-    /** Omits the secret. */
-    @Override
-    public String toString() {
-        return "HealthCheck[type=%s, path=%s, port=%s, interval=%s, timeout=%s]"
-                .formatted(type, path, port, interval, timeout);
     }
 }

@@ -4,11 +4,10 @@ import static dev.holdfast.model.traffic.HashKey.TOKEN;
 import static dev.holdfast.model.traffic.HashKey.TOKEN_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.secret.Secret;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,7 +16,7 @@ import java.util.Optional;
  * inspected.
  *
  * @param method request method. Defaults to {@code GET}.
- * @param headers request headers, which may include {@code Host}. Other values are shown as {@code ***}. Defaults to
+ * @param headers request headers, which may include {@code Host}. The values are shown as {@code ***}. Defaults to
  *     none.
  * @param expectedHeaders required response headers and their values. Defaults to none.
  * @param expectedText text required in the first 64 KiB of the body. Defaults to none.
@@ -32,7 +31,7 @@ public record HttpCheck(
         Map<
                         @Size(max = 100) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String,
                         @NotNull @Size(max = 4096) @Pattern(regexp = HEADER_VALUE, message = HEADER_VALUE_MESSAGE)
-                        String>
+                        Secret>
                 headers,
 
         @Size(max = 20)
@@ -69,22 +68,5 @@ public record HttpCheck(
     /** Returns whether the check has any assertion on the response body. */
     public boolean readsBody() {
         return expectedText.isPresent() || expectedPattern.isPresent() || !expectedJson.isEmpty();
-    }
-
-    public HttpCheck withHeaders(Map<String, String> newHeaders) {
-        return new HttpCheck(method, newHeaders, expectedHeaders, expectedText, expectedPattern, expectedJson);
-    }
-
-    /** Returns a copy in which the values of all request headers except {@code Host} are masked. */
-    HttpCheck withMaskedHeaders() {
-        Map<String, String> masked = new LinkedHashMap<>(headers);
-        masked.replaceAll((name, value) -> name.equalsIgnoreCase("Host") ? value : RestartHook.MASKED);
-        return withHeaders(masked);
-    }
-
-    /** Omits the values of the headers. */
-    @Override
-    public String toString() {
-        return "HttpCheck[method=" + method + ", headers=" + headers.keySet() + "]";
     }
 }

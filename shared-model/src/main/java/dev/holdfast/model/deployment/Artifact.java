@@ -1,6 +1,6 @@
 package dev.holdfast.model.deployment;
 
-import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.secret.Secret;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.net.URI;
@@ -31,9 +31,9 @@ public record Artifact(
 
     /** Returns a copy in which the user information and the query of the URL are masked. */
     public Artifact withMaskedSecrets() {
-        String masked = url.getScheme() + "://" + (url.getRawUserInfo() == null ? "" : RestartHook.MASKED + "@")
+        String masked = url.getScheme() + "://" + (url.getRawUserInfo() == null ? "" : Secret.MASK.toString() + "@")
                 + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + url.getRawPath()
-                + (url.getRawQuery() == null ? "" : "?" + RestartHook.MASKED);
+                + (url.getRawQuery() == null ? "" : "?" + Secret.MASK.toString());
         return new Artifact(URI.create(masked), sha256);
     }
 

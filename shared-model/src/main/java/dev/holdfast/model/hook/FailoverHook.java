@@ -5,11 +5,14 @@ import static dev.holdfast.model.hook.RestartHook.CREDENTIAL_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.id.Identity;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -45,7 +48,8 @@ public record FailoverHook(
         @DurationMin(millis = 100) @DurationMax(minutes = 1) Duration timeout,
         OnFailure onFailure,
 
-        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization) {
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) Secret> authorization)
+        implements SecretScope {
 
     /** When the hook is called. */
     public enum When {
@@ -70,19 +74,13 @@ public record FailoverHook(
         onFailure = requireNonNullElse(onFailure, OnFailure.CONTINUE);
     }
 
-    /** Returns a copy with secrets masked. */
-    public FailoverHook withMaskedSecret() {
-        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
-    }
-
-    public FailoverHook withAuthorization(Optional<String> value) {
-        return new FailoverHook(name, url, when, timeout, onFailure, value);
-    }
-
-    /** Omits the secret. */
     @Override
-    public String toString() {
-        return "FailoverHook[name=" + name + ", url=" + url + ", when=" + when + ", timeout=" + timeout + ", onFailure="
-                + onFailure + "]";
+    public Optional<String> secretKey() {
+        return Optional.ofNullable(name);
+    }
+
+    @Override
+    public Set<String> secretRecipients() {
+        return SecretScope.origins(url);
     }
 }

@@ -2,11 +2,14 @@ package dev.holdfast.model.hook;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -30,10 +33,8 @@ public record RestartHook(
 
         @DurationMin(millis = 100) @DurationMax(hours = 1) Duration timeout,
 
-        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization) {
-
-    /** Replaces a secret in all output. In a declaration, it means that the stored secret is retained. */
-    public static final String MASKED = "***";
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) Secret> authorization)
+        implements SecretScope {
 
     /** Matches the value of an {@code Authorization} header. */
     public static final String CREDENTIAL = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?";
@@ -44,18 +45,8 @@ public record RestartHook(
         timeout = requireNonNullElse(timeout, Duration.ofSeconds(60));
     }
 
-    /** Returns a copy with secrets masked. */
-    public RestartHook withMaskedSecret() {
-        return withAuthorization(authorization.map(secret -> MASKED));
-    }
-
-    public RestartHook withAuthorization(Optional<String> value) {
-        return new RestartHook(url, timeout, value);
-    }
-
-    /** Omits the secret. */
     @Override
-    public String toString() {
-        return "RestartHook[url=" + url + ", timeout=" + timeout + "]";
+    public Set<String> secretRecipients() {
+        return SecretScope.origins(url);
     }
 }

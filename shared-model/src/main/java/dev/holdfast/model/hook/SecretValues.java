@@ -1,5 +1,6 @@
 package dev.holdfast.model.hook;
 
+import dev.holdfast.model.secret.Secret;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -9,10 +10,10 @@ public final class SecretValues {
 
     private SecretValues() {}
 
-    /** Returns the same keys, each with the value {@link RestartHook#MASKED}. */
+    /** Returns the same keys, each with the value {@code ***}. */
     public static Map<String, String> mask(Map<String, ?> values) {
         Map<String, String> masked = new LinkedHashMap<>();
-        values.keySet().forEach(name -> masked.put(name, RestartHook.MASKED));
+        values.keySet().forEach(name -> masked.put(name, Secret.MASK.toString()));
         return masked;
     }
 
@@ -25,7 +26,7 @@ public final class SecretValues {
             Map<String, V> declared, Map<String, V> stored, Consumer<String> onMissing) {
         Map<String, V> resolved = new LinkedHashMap<>(declared);
         declared.forEach((name, value) -> {
-            if (!RestartHook.MASKED.equals(value)) {
+            if (!Secret.MASK.toString().equals(value)) {
                 return;
             }
             V secret = stored.get(name);

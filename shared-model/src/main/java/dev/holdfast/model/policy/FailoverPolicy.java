@@ -244,11 +244,6 @@ public record FailoverPolicy(
                 FailureDomain.NODE);
     }
 
-    /** Returns a copy with secrets masked. */
-    public FailoverPolicy withMaskedSecrets() {
-        return with(hooks.stream().map(FailoverHook::withMaskedSecret).toList());
-    }
-
     public FailoverPolicy with(List<FailoverHook> newHooks) {
         return withHooks(newHooks);
     }

@@ -1,8 +1,9 @@
 package dev.holdfast.model.policy;
 
-import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.Identity;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import dev.holdfast.model.traffic.NodeTls;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -26,27 +27,19 @@ public record Pooler(
         @NotNull @Pattern(regexp = NAME_PATTERN, message = NAME_MESSAGE)
         String user,
 
-        Optional<@Size(min = 1, max = 1024) String> password,
+        Optional<@Size(min = 1, max = 1024) Secret> password,
 
         @NotNull @Size(min = 1, max = 20)
         List<@NotNull @Pattern(regexp = NAME_PATTERN, message = NAME_MESSAGE) String> databases,
 
-        Optional<@Valid NodeTls> tls) {
+        Optional<@Valid NodeTls> tls)
+        implements SecretScope {
 
     private static final String NAME_PATTERN = "[A-Za-z0-9_.-]{1,63}";
     private static final String NAME_MESSAGE = "must be 1 to 63 letters, digits or any of _.-";
 
-    public Pooler withPassword(Optional<String> newPassword) {
-        return new Pooler(address, user, newPassword, databases, tls);
-    }
-
-    Pooler withMaskedSecret() {
-        return withPassword(password.map(_ -> RestartHook.MASKED));
-    }
-
-    /** Omits the password. */
     @Override
-    public String toString() {
-        return "Pooler[address=" + address + ", user=" + user + ", databases=" + databases + "]";
+    public Optional<String> secretKey() {
+        return Optional.ofNullable(address).map(Endpoint::toString);
     }
 }

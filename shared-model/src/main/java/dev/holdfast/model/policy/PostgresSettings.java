@@ -101,13 +101,6 @@ public record PostgresSettings(
         return new PostgresSettings(failover, listeners, parameters, backup, bootstrap, newPoolers);
     }
 
-    /** Returns a copy with secrets masked. */
-    public PostgresSettings withMaskedSecrets() {
-        return with(failover.withMaskedSecrets())
-                .withPoolers(poolers.stream().map(Pooler::withMaskedSecret).toList())
-                .withBackup(backup.map(BackupSettings::withMaskedSecrets));
-    }
-
     /** Returns the declared parameters together with those that WAL archiving needs. */
     public Map<String, String> effectiveParameters() {
         Map<String, String> all = new TreeMap<>(backup.isPresent() ? BackupSettings.PARAMETERS : Map.of());

@@ -5,8 +5,9 @@ import static dev.holdfast.model.hook.RestartHook.CREDENTIAL_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.hook.FailoverHook;
-import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -14,6 +15,7 @@ import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -49,11 +51,12 @@ public record WebhookSettings(
         @DurationMin(millis = 100) @DurationMax(minutes = 10)
         Duration timeout,
 
-        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) String> authorization,
+        Optional<@Size(max = 4096) @Pattern(regexp = CREDENTIAL, message = CREDENTIAL_MESSAGE) Secret> authorization,
 
         FailoverPolicy.@Valid Timing timing,
         FailoverPolicy.@Valid Flapping flapping,
-        @Size(max = 10) List<@NotNull @Valid FailoverHook> hooks) {
+        @Size(max = 10) List<@NotNull @Valid FailoverHook> hooks)
+        implements SecretScope {
 
     static final String URL = "https?://[\\x21-\\x7e]+";
 
@@ -89,19 +92,8 @@ public record WebhookSettings(
                 fence, promote, verify, rejoin, primary, timeout, authorization, timing, flapping, newHooks);
     }
 
-    public WebhookSettings withAuthorization(Optional<String> value) {
-        return new WebhookSettings(fence, promote, verify, rejoin, primary, timeout, value, timing, flapping, hooks);
-    }
-
-    /** Returns a copy with secrets masked. */
-    public WebhookSettings withMaskedSecret() {
-        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
-    }
-
-    /** Omits the secret. */
     @Override
-    public String toString() {
-        return "WebhookSettings[fence=" + fence + ", promote=" + promote + ", verify=" + verify + ", rejoin=" + rejoin
-                + ", primary=" + primary + ", timeout=" + timeout + "]";
+    public Set<String> secretRecipients() {
+        return SecretScope.origins(promote, fence.orElse(promote), verify.orElse(promote), rejoin.orElse(promote));
     }
 }

@@ -119,17 +119,6 @@ public record ClusterSettings(
                 .orElse(List.of());
     }
 
-    /** Returns a copy with secrets masked. */
-    public ClusterSettings withMaskedSecrets() {
-        return toBuilder()
-                .check(check.withMaskedSecret())
-                .restart(restart.map(RestartHook::withMaskedSecret))
-                .postgresql(postgresql.map(PostgresSettings::withMaskedSecrets))
-                .webhook(webhook.map(settings -> settings.withMaskedSecret()
-                        .with(settings.toFailoverPolicy().withMaskedSecrets().hooks())))
-                .build();
-    }
-
     /** Returns a copy with these failover hooks. Has no effect on a cluster without a primary. */
     public ClusterSettings withHooks(List<FailoverHook> hooks) {
         return toBuilder()

@@ -17,7 +17,6 @@ import dev.holdfast.platform.store.StateView;
 public record DrPlanView(DrPlanId id, Revision version, DrPlanSpec spec, DrPlanStatus status) {
 
     static DrPlanView of(StateView view, DrPlan plan) {
-        return new DrPlanView(
-                plan.id(), plan.version(), plan.declaration().withMaskedSecrets(), DrPlanStatus.of(view, plan));
+        return new DrPlanView(plan.id(), plan.version(), plan.declaration(), DrPlanStatus.of(view, plan));
     }
 }

@@ -20,6 +20,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.operation.api.OperationView;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -68,13 +69,19 @@ class DrPlansController {
     private final WriteExecutor writes;
     private final ReadinessAssessor assessor;
     private final OperationCommands operations;
+    private final SecretFiles secrets;
 
     DrPlansController(
-            ClusterStateStore store, WriteExecutor writes, ReadinessAssessor assessor, OperationCommands operations) {
+            ClusterStateStore store,
+            WriteExecutor writes,
+            ReadinessAssessor assessor,
+            OperationCommands operations,
+            SecretFiles secrets) {
         this.store = store;
         this.writes = writes;
         this.assessor = assessor;
         this.operations = operations;
+        this.secrets = secrets;
     }
 
     @GetMapping(produces = JSON)
@@ -130,6 +137,9 @@ class DrPlansController {
         return writes.execute(request, Optional.of(body), change -> {
             Optional<DrPlan> existing = change.resource(DrPlan.TYPE, id);
             request.preconditions().require("DR plan " + id, existing.map(DrPlan::version));
+            secrets.checkReferences(body, existing.map(DrPlan::declaration), (field, message) -> {
+                throw ProblemException.ofField(ProblemCode.VALIDATION_FAILED, field, message);
+            });
             DrPlan desired = new DrPlan(
                     id,
                     DrPlanValidator.validate(change, body, existing.map(DrPlan::declaration)),

@@ -5,11 +5,11 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.failover.drplan.model.DrillSettings;
-import dev.holdfast.model.hook.RestartHook;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
@@ -54,12 +54,8 @@ public final class DrPlanValidator {
             String field = "steps[" + i + "]";
             validator.require(ids.add(step.id()), field + ".id", "must be unique (got " + step.id() + " again)");
             validator.checkStep(field, step, plan);
-            validator.require(
-                    step.secret().isEmpty() || secretOf(step, stored).isPresent(),
-                    field + ".http.authorization",
-                    "the masked value needs a stored secret for the same step ID, scheme, host and port; send the"
-                            + " full secret");
         }
+        DrPlanSpec kept = SecretFields.keep(plan, stored, (field, message) -> validator.require(false, field, message));
         validator.checkSchedules(plan.drills().schedules());
         List<FieldError> errors = validator.errors;
         if (!errors.isEmpty()) {
@@ -70,7 +66,7 @@ public final class DrPlanValidator {
         }
         // Throws if the dependencies form a cycle.
         PlanRun.orderedSteps(plan);
-        return plan.withSecrets(step -> secretOf(step, stored).orElseThrow());
+        return kept;
     }
 
     /** Returns what is wrong with the resources that a valid step names. They can be deleted after the declaration. */
@@ -80,20 +76,6 @@ public final class DrPlanValidator {
         return validator.errors.stream()
                 .map(error -> error.field() + ": " + error.message() + ".")
                 .toList();
-    }
-
-    private static Optional<String> secretOf(DrStep step, Optional<DrPlanSpec> stored) {
-        return step.secret()
-                .filter(secret -> !secret.equals(RestartHook.MASKED))
-                .or(() -> stored.flatMap(before -> before.step(step.id()))
-                        .filter(before -> origin(before).equals(origin(step)))
-                        .flatMap(DrStep::secret));
-    }
-
-    private static Optional<String> origin(DrStep step) {
-        return step.http()
-                .flatMap(call -> parseUrl(call.url()))
-                .map(uri -> uri.getScheme() + "://" + uri.getRawAuthority());
     }
 
     private static Optional<URI> parseUrl(String url) {

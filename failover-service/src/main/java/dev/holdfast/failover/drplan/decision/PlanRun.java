@@ -1,12 +1,14 @@
 package dev.holdfast.failover.drplan.decision;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.failover.drplan.model.DrPlan;
 import dev.holdfast.failover.drplan.model.DrPlanId;
 import dev.holdfast.failover.drplan.model.DrPlanSpec;
 import dev.holdfast.failover.drplan.model.DrStep;
 import dev.holdfast.failover.drplan.model.DrillMode;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.StateView;
@@ -41,7 +43,8 @@ public record PlanRun(
     private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
 
     public static PlanRun of(DrPlan plan, Optional<DrillMode> drill, Optional<String> reason) {
-        return new PlanRun(plan.id(), plan.version(), plan.declaration().withMaskedSecrets(), drill, reason);
+        return new PlanRun(
+                plan.id(), plan.version(), SecretFields.map(plan.declaration(), _ -> Secret.MASK), drill, reason);
     }
 
     public static PlanRun of(Operation operation) {

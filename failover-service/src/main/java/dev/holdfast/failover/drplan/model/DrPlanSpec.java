@@ -3,7 +3,6 @@ package dev.holdfast.failover.drplan.model;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.api.VisibleText;
-import dev.holdfast.model.hook.RestartHook;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
@@ -12,7 +11,6 @@ import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -67,17 +65,5 @@ public record DrPlanSpec(
         return step.dependsOn()
                 .orElseGet(() ->
                         index == 0 ? List.of() : List.of(steps.get(index - 1).id()));
-    }
-
-    /** Returns a copy in which {@code secrets} has replaced the authorization of each HTTP step that has one. */
-    public DrPlanSpec withSecrets(Function<DrStep, String> secrets) {
-        List<DrStep> replaced = steps.stream()
-                .map(step -> step.secret().isPresent() ? step.withSecret(secrets.apply(step)) : step)
-                .toList();
-        return new DrPlanSpec(description, objectives, replaced, drills);
-    }
-
-    public DrPlanSpec withMaskedSecrets() {
-        return withSecrets(_ -> RestartHook.MASKED);
     }
 }

@@ -13,6 +13,8 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretScope;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -25,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -64,7 +67,8 @@ public record DrStep(
         Optional<@Valid Restore> restore,
         Optional<@Valid HttpCall> http,
         @JsonProperty("wait") Optional<Duration> delay,
-        Optional<@Valid Approval> approval) {
+        Optional<@Valid Approval> approval)
+        implements SecretScope {
 
     /** The kinds of steps. */
     public enum Kind {
@@ -210,18 +214,18 @@ public record DrStep(
             Optional<@Size(max = 100) Map<String, @NotNull Object>> body,
             Optional<
                             @Size(max = 4096)
-                            @Pattern(regexp = RestartHook.CREDENTIAL, message = RestartHook.CREDENTIAL_MESSAGE) String>
+                            @Pattern(regexp = RestartHook.CREDENTIAL, message = RestartHook.CREDENTIAL_MESSAGE) Secret>
                     authorization,
-            Boolean skipInDrills) {
+            Boolean skipInDrills)
+            implements SecretScope {
 
         public HttpCall {
             skipInDrills = requireNonNullElse(skipInDrills, false);
         }
 
-        /** Omits the secret. */
         @Override
-        public String toString() {
-            return "HttpCall[url=" + url + "]";
+        public Set<String> secretRecipients() {
+            return SecretScope.origins(url);
         }
     }
 
@@ -292,26 +296,12 @@ public record DrStep(
                 .or(() -> evacuation.map(declared -> RoutingControlId.of(declared.region())));
     }
 
-    public Optional<String> secret() {
+    public Optional<Secret> secret() {
         return http.flatMap(HttpCall::authorization);
     }
 
-    DrStep withSecret(String secret) {
-        Optional<HttpCall> call =
-                http.map(old -> new HttpCall(old.url(), old.body(), Optional.of(secret), old.skipInDrills()));
-        return new DrStep(
-                id,
-                dependsOn,
-                timeout,
-                retries,
-                switchover,
-                failover,
-                evacuation,
-                routingControl,
-                scale,
-                restore,
-                call,
-                delay,
-                approval);
+    @Override
+    public Optional<String> secretKey() {
+        return Optional.ofNullable(id);
     }
 }

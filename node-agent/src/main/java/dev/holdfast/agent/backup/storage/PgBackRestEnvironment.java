@@ -78,7 +78,7 @@ final class PgBackRestEnvironment {
         repository.directory().ifPresent(path -> set("repo1-path", path));
         repository.encryptionKey().ifPresent(key -> {
             set("repo1-cipher-type", "aes-256-cbc");
-            set("repo1-cipher-pass", key);
+            set("repo1-cipher-pass", key.reveal());
         });
         if (repository.s3().isPresent()) {
             setS3(repository.s3().get());
@@ -98,7 +98,7 @@ final class PgBackRestEnvironment {
         set("repo1-s3-uri-style", bucket.pathStyle() ? "path" : "host");
         set("repo1-s3-key-type", bucket.accessKeyId().isPresent() ? "shared" : "auto");
         bucket.accessKeyId().ifPresent(id -> set("repo1-s3-key", id));
-        bucket.secretAccessKey().ifPresent(secret -> set("repo1-s3-key-secret", secret));
+        bucket.secretAccessKey().ifPresent(secret -> set("repo1-s3-key-secret", secret.reveal()));
         bucket.webIdentity().ifPresent(identity -> {
             set("repo1-s3-key-type", "web-id");
             variables.put("AWS_ROLE_ARN", identity.roleArn());
@@ -115,7 +115,7 @@ final class PgBackRestEnvironment {
         set("repo1-azure-container", container.container());
         set("repo1-azure-uri-style", container.pathStyle() ? "path" : "host");
         set("repo1-azure-key-type", container.sasToken().isPresent() ? "sas" : "shared");
-        container.sasToken().or(container::accountKey).ifPresent(key -> set("repo1-azure-key", key));
+        container.sasToken().or(container::accountKey).ifPresent(key -> set("repo1-azure-key", key.reveal()));
         setCertificate(container.caCertificate());
     }
 
@@ -125,7 +125,7 @@ final class PgBackRestEnvironment {
         set("repo1-gcs-bucket", bucket.bucket());
         set("repo1-gcs-key-type", bucket.serviceAccountKey().isPresent() ? "service" : "auto");
         if (bucket.serviceAccountKey().isPresent()) {
-            String key = bucket.serviceAccountKey().get();
+            String key = bucket.serviceAccountKey().get().reveal();
             set("repo1-gcs-key", write(directory.resolve("gcs-" + Digest.of(key, 8) + ".json"), key));
         }
     }

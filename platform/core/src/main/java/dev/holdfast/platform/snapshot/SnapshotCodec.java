@@ -4,6 +4,7 @@ import dev.holdfast.api.ControlPlaneSnapshots;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.problem.ProblemType;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.store.DecryptionException;
 import dev.holdfast.platform.store.EncryptionKeys;
 import java.io.ByteArrayInputStream;
@@ -38,7 +39,7 @@ public final class SnapshotCodec {
     /** Increment this when files of the previous version can no longer be read as they are. */
     private static final int FORMAT_VERSION = 1;
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+    private static final JsonMapper JSON = HoldfastJson.writingSecrets(HoldfastJson.jsonMapper(), Secret::storedForm);
 
     private record Envelope(String format, int formatVersion, ControlPlaneSnapshot state) {}
 

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.write;
 
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.platform.authentication.TokenDirectory;
@@ -52,6 +53,10 @@ public final class WriteExecutor {
     private final ClusterStateStore store;
     private final String service;
     private final JsonMapper mapper;
+
+    /** Requests that differ only in a secret must have different digests. */
+    private final JsonMapper digestMapper;
+
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     private final LongSupplier nanoClock;
@@ -64,6 +69,8 @@ public final class WriteExecutor {
         this.store = store;
         this.service = service;
         this.mapper = mapper;
+        this.digestMapper = HoldfastJson.writingSecrets(
+                mapper, secret -> secret.inlineValue().orElseGet(secret::toString));
     }
 
     /**
@@ -86,7 +93,7 @@ public final class WriteExecutor {
             WriteRequest request, Optional<?> body, Function<? super StateChange, ? extends ResponseEntity<?>> effect) {
         Optional<String> digest = request.idempotencyKey()
                 .map(_ -> TokenDirectory.sha256(request.target() + "\n"
-                        + body.map(mapper::writeValueAsString).orElse("")));
+                        + body.map(digestMapper::writeValueAsString).orElse("")));
         ResponseEntity<?> response = run(
                 request,
                 effect.getClass(),

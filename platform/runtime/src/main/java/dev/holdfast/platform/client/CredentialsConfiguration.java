@@ -2,10 +2,13 @@ package dev.holdfast.platform.client;
 
 import dev.holdfast.platform.authentication.AccessSettings;
 import dev.holdfast.platform.authentication.TokenDirectory;
+import dev.holdfast.platform.secret.SecretFileSettings;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.tls.ClientBundles;
 import dev.holdfast.platform.tls.InternalTls;
 import dev.holdfast.platform.tls.InternalTlsSettings;
 import dev.holdfast.platform.tls.ServerNames;
+import java.io.File;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,7 +22,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Loads the tokens and certificates of a process, and keeps them current. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({AccessSettings.class, InternalTlsSettings.class})
+@EnableConfigurationProperties({AccessSettings.class, InternalTlsSettings.class, SecretFileSettings.class})
 public class CredentialsConfiguration {
 
     private static final int RELOAD_INTERVAL_SECONDS = 2;
@@ -39,6 +42,11 @@ public class CredentialsConfiguration {
                     tokens::reload, RELOAD_INTERVAL_SECONDS, RELOAD_INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
         return executor::shutdownNow;
+    }
+
+    @Bean
+    SecretFiles secretFiles(SecretFileSettings settings) {
+        return new SecretFiles(settings.directory().map(File::toPath));
     }
 
     @Bean

@@ -8,8 +8,13 @@ import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.host.HostApi;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.platform.secret.SecretFileException;
+import dev.holdfast.platform.secret.SecretFiles;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -17,10 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.http.HttpOutputMessage;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Creates HTTP clients that always have a connect timeout and a response timeout. */
 public final class HttpClients {
@@ -57,6 +68,29 @@ public final class HttpClients {
                 .ifPresent(tls -> client.sslContext(tls.context()).connectTimeout(connectTimeout.multipliedBy(2)));
         this.http = client.build();
         this.credentials = credentials;
+    }
+
+    /**
+     * Returns a copy of the builder whose requests contain the values of secrets instead of masks and references. A
+     * request with an unusable secret file fails with a {@link RestClientException} before it is sent.
+     */
+    public static RestClient.Builder sendingSecrets(RestClient.Builder builder, SecretFiles files) {
+        JsonMapper mapper = HoldfastJson.writingSecrets(HoldfastJson.tolerantMapper(), Secret::reveal);
+        var json = new JacksonJsonHttpMessageConverter(mapper) {
+            @Override
+            protected void writeInternal(
+                    Object body, ResolvableType type, HttpOutputMessage request, @Nullable Map<String, Object> hints)
+                    throws IOException {
+                try {
+                    super.writeInternal(files.resolve(body), type, request, hints);
+                } catch (SecretFileException e) {
+                    throw new RestClientException(String.valueOf(e.getMessage()), e);
+                }
+            }
+        };
+        return builder.clone()
+                .configureMessageConverters(
+                        converters -> converters.registerDefaults().withJsonConverter(json));
     }
 
     /** Returns a client that sends no token. For a server outside Holdfast, use {@link Credentials#NONE}. */

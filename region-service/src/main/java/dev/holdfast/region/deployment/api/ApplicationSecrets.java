@@ -1,9 +1,10 @@
 package dev.holdfast.region.deployment.api;
 
 import dev.holdfast.model.deployment.Artifact;
-import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.hook.SecretValues;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.region.declaration.HookSecretResolver;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Release;
@@ -20,8 +21,8 @@ final class ApplicationSecrets {
 
     /** Resolves each masked variable from the same region of {@code stored}. */
     static ApplicationSpec resolve(ApplicationSpec declared, Optional<ApplicationSpec> stored, Violations violations) {
-        return declared.withEnvironments((region, environment) -> HookSecretResolver.resolve(
-                "regions[" + region + "].environment", environment, environmentOf(stored, region), violations));
+        return declared.withEnvironments((region, environment) ->
+                resolve("regions[" + region + "].environment", environment, environmentOf(stored, region), violations));
     }
 
     /**
@@ -39,7 +40,7 @@ final class ApplicationSecrets {
                 declared.version(),
                 declared.artifact().map(artifact -> resolve(artifact, latest.flatMap(Release::artifact), violations)),
                 declared.command(),
-                HookSecretResolver.resolve(
+                resolve(
                         "release.environment",
                         declared.environment(),
                         latest.map(Release::environment).orElse(Map.of()),
@@ -53,7 +54,7 @@ final class ApplicationSecrets {
         after.regions()
                 .forEach((region, regional) -> regional.environment().forEach((name, value) -> {
                     if (!environmentOf(before, region).getOrDefault(name, value).equals(value)) {
-                        changes.put("regions." + region + ".environment." + name, Map.of("to", RestartHook.MASKED));
+                        changes.put("regions." + region + ".environment." + name, Map.of("to", Secret.MASK.toString()));
                     }
                 }));
         return changes;
@@ -61,8 +62,9 @@ final class ApplicationSecrets {
 
     private static Artifact resolve(Artifact declared, Optional<Artifact> latest, Violations violations) {
         URI url = declared.url();
-        if (!RestartHook.MASKED.equals(url.getRawUserInfo()) && !RestartHook.MASKED.equals(url.getRawQuery())) {
-            if (url.toString().contains(RestartHook.MASKED)) {
+        if (!Secret.MASK.toString().equals(url.getRawUserInfo())
+                && !Secret.MASK.toString().equals(url.getRawQuery())) {
+            if (url.toString().contains(Secret.MASK.toString())) {
                 violations.add(
                         "release.artifact.url",
                         "*** can replace only the whole query or user information; send the full URL");
@@ -77,6 +79,16 @@ final class ApplicationSecrets {
                     "the masked value cannot be reused because the latest deployment has another URL; send the full URL");
         }
         return new Artifact(same.orElse(declared).url(), declared.sha256());
+    }
+
+    private static <V> Map<String, V> resolve(
+            String field, Map<String, V> declared, Map<String, V> stored, Violations violations) {
+        return SecretValues.resolve(
+                declared,
+                stored,
+                name -> violations.add(
+                        field + "[" + TextValidator.quoteKey(name) + "]",
+                        "the masked value cannot be reused because no secret is stored; send the full secret"));
     }
 
     private static Map<String, String> environmentOf(Optional<ApplicationSpec> settings, RegionId region) {

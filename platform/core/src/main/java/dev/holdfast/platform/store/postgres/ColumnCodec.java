@@ -2,6 +2,7 @@ package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.api.json.DocumentRewriter;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.secret.Secret;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -15,7 +16,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ColumnCodec {
 
-    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
+    private static final JsonMapper MASKING = HoldfastJson.tolerantMapper();
+
+    private static final JsonMapper JSON = HoldfastJson.writingSecrets(MASKING, Secret::storedForm);
 
     private static final DocumentRewriter REWRITER = new DocumentRewriter(JSON);
 
@@ -25,6 +28,12 @@ final class ColumnCodec {
 
     private ColumnCodec() {}
 
+    /** Writes the details of a journal event, which are neither encrypted nor filtered for their readers. */
+    static String writeMasked(Object document) {
+        return MASKING.writeValueAsString(document);
+    }
+
+    /** Includes secrets, and fails on a mask. A column whose document can contain a secret must be encrypted. */
     static String write(Object document) {
         return JSON.writeValueAsString(document);
     }

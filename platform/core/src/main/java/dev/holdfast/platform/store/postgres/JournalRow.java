@@ -69,7 +69,7 @@ class JournalRow {
         this.cluster = entry.cluster().map(ClusterId::value).orElse(null);
         this.node = entry.node().map(NodeId::value).orElse(null);
         this.message = entry.message();
-        this.evidence = ColumnCodec.write(entry.evidence());
+        this.evidence = ColumnCodec.writeMasked(entry.evidence());
         this.traceId = event.traceId().orElse(null);
     }
 

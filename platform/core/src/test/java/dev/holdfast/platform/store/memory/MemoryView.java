@@ -17,6 +17,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
@@ -44,7 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A view of the in-memory tables, valid until {@link #close}. */
 class MemoryView implements StateView, AutoCloseable {
 
-    static final JsonMapper JSON = HoldfastJson.jsonMapper();
+    static final JsonMapper JSON = HoldfastJson.writingSecrets(HoldfastJson.jsonMapper(), Secret::storedForm);
 
     private final Tables tables;
     private final Instant now;

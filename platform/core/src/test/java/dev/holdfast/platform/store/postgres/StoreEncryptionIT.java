@@ -10,6 +10,7 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import dev.holdfast.platform.store.DecryptionException;
@@ -227,8 +228,8 @@ class StoreEncryptionIT {
         replica.store().change(change -> {
             change.record(entry(EventType.CLUSTER_DECLARED));
             Cluster cluster = StoreFixtures.cluster(SHOP.value());
-            change.put(cluster.withSettings(
-                    cluster.settings().withCheck(HealthCheck.DEFAULT.withAuthorization(Optional.of(SECRET)))));
+            change.put(cluster.withSettings(cluster.settings()
+                    .withCheck(HealthCheck.DEFAULT.withAuthorization(Optional.of(Secret.of(SECRET))))));
             change.put(Note.TYPE, new Note("n0", SECRET, Revision.NONE));
             change.insertResources(IntStream.range(1, NOTES)
                     .mapToObj(number -> new Note("n" + number, SECRET, change.revision()))
@@ -268,6 +269,7 @@ class StoreEncryptionIT {
                             .settings()
                             .check()
                             .authorization()
+                            .map(Secret::reveal)
                             .orElseThrow(),
                     operation.parameters().getOrDefault("password", ""),
                     operation.steps().getFirst().id(),

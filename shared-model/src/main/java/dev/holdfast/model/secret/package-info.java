@@ -1,0 +1,5 @@
+/** The type of credentials in declarations. */
+@NullMarked
+package dev.holdfast.model.secret;
+
+import org.jspecify.annotations.NullMarked;
