@@ -72,6 +72,10 @@ final class FeedState {
         if (update.snapshot() && (graceExpired || positions.size() > 1) && !isContradicted(received)) {
             return apply(received);
         }
+        if (received.revision().equals(applied.revision()) && isContradicted(received)) {
+            // Replicas of different versions can describe one revision differently. A snapshot would not settle that.
+            return Optional.empty();
+        }
         // Request a snapshot, but not from a replica that lags briefly behind a busy store.
         if (!update.snapshot() && (graceExpired || received.revision().equals(previous.revision()))) {
             forget(source);

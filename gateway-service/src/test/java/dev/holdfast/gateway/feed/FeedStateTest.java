@@ -115,6 +115,20 @@ class FeedStateTest {
         assertThat(feed.accept(A, snapshot(state(7, "blog")), CURRENT)).contains(state(7, "blog"));
     }
 
+    @Test
+    void keepsFollowingSourceThatDescribesTheSameRevisionDifferently() {
+        RoutingState otherVersion = state(10, "blog");
+        assertThat(feed.accept(A, snapshot(CURRENT), CURRENT)).isEmpty();
+        assertThat(feed.accept(B, snapshot(otherVersion), CURRENT)).isEmpty();
+
+        assertThat(feed.accept(B, delta(state(10)), CURRENT)).isEmpty();
+        assertThat(feed.position(B).state()).isEqualTo(otherVersion);
+
+        feed.forget(A);
+        assertThat(feed.accept(B, delta(state(10)), CURRENT)).isEmpty();
+        assertThat(feed.position(B)).as("only a snapshot can replace the state").isEqualTo(FeedState.Position.START);
+    }
+
     private void passGracePeriod() {
         nanos.addAndGet(FeedState.ROLLBACK_GRACE.toNanos());
     }
