@@ -20,7 +20,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/** Configures the TCP listeners. They open before the HTTP ports and use the same cluster state. */
+/** Configures the TCP listeners. They open before the HTTP ports and use the same routing state. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TcpSettings.class)
 class TcpConfiguration {

@@ -1,4 +1,4 @@
-/** The client of the routing feed, which is the only source of the cluster state on a gateway. */
+/** The client of the routing feed, which is the only source of the routing state on a gateway. */
 @NullMarked
 package dev.holdfast.gateway.feed;
 

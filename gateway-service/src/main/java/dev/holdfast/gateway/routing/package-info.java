@@ -1,4 +1,4 @@
-/** Maps requests to clusters, as a pure function of the cluster state. */
+/** Maps requests to clusters, as a pure function of the routing state. */
 @NullMarked
 package dev.holdfast.gateway.routing;
 

@@ -1,4 +1,4 @@
-/** Stores the last known good cluster state on disk, so that the gateway can start while the store is unreachable. */
+/** Stores the last known good routing state on disk, so that the gateway can start while the store is unreachable. */
 @NullMarked
 package dev.holdfast.gateway.snapshot;
 

@@ -1,7 +1,5 @@
 package dev.holdfast.model.routing;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import java.util.Collection;
@@ -28,7 +26,7 @@ public record DisabledRegions(
     public DisabledRegions {
         regions = Set.copyOf(regions);
         byCluster = Map.copyOf(byCluster);
-        shares = Map.copyOf(requireNonNullElse(shares, Map.of())); // Absent in JSON written by an older version.
+        shares = Map.copyOf(shares);
     }
 
     public static DisabledRegions of(List<RoutingControl> recorded) {

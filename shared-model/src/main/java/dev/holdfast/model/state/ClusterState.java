@@ -1,7 +1,5 @@
 package dev.holdfast.model.state;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -44,21 +42,16 @@ public record ClusterState(
 
     public ClusterState {
         regions = List.copyOf(regions);
-        DisabledRegions known = requireNonNullElse(off, DisabledRegions.NONE);
-        off = known;
+
         clusters = clusters.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey,
-                        cluster -> cluster.getValue().withDisabledRegions(known.forCluster(cluster.getKey()))));
+                        cluster -> cluster.getValue().withDisabledRegions(off.forCluster(cluster.getKey()))));
     }
 
     /** Creates a state without a global pause or disabled regions. */
     public ClusterState(Revision revision, List<Region> regions, Map<ClusterId, ClusterSnapshot> clusters) {
         this(revision, regions, clusters, Optional.empty(), DisabledRegions.NONE);
-    }
-
-    public ClusterState withClusters(Map<ClusterId, ClusterSnapshot> newClusters) {
-        return new ClusterState(revision, regions, newClusters, globalPause, off);
     }
 
     /**
@@ -105,7 +98,7 @@ public record ClusterState(
         public ClusterSnapshot {
             nodes = List.copyOf(nodes);
             health = Map.copyOf(health);
-            off = Set.copyOf(requireNonNullElse(off, Set.of()));
+            off = Set.copyOf(off);
         }
 
         /** Creates a snapshot without active spares or disabled regions. */

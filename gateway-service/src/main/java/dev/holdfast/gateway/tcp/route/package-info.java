@@ -1,4 +1,4 @@
-/** Derives the TCP ports to open and their allowed targets, as pure functions of the cluster state. */
+/** Derives the TCP ports to open and their allowed targets, as pure functions of the routing state. */
 @NullMarked
 package dev.holdfast.gateway.tcp.route;
 
