@@ -88,7 +88,7 @@ postgresDefaults:
   image: ""
   # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.
   existingSecret: ""
-  # The cluster's `postgresql` declaration: listeners, failover, parameters, backup, bootstrap and poolers.
+  # Fields of the cluster's declaration: listeners, failover, parameters, backup, bootstrap and poolers.
   postgresql: {}
   # An existing ReadWriteMany claim that user 10001 can write to. Every pod mounts it at
   # postgresql.backup.repository.directory.

@@ -1,8 +1,8 @@
-postgresql:
-  listeners: {readWrite: 6432, readOnly: 6433}
-  # Without a schedule: a full backup on Sundays and a differential backup on other days.
-  backup:
-    repository: {directory: /var/lib/holdfast-backups}
+type: POSTGRESQL
+listeners: {readWrite: 6432, readOnly: 6433}
+# Without a schedule: a full backup on Sundays and a differential backup on other days.
+backup:
+  repository: {directory: /var/lib/holdfast-backups}
 nodes:
   - {id: db-1, region: local, zone: a, address: "db-1:5432", agent: "db-1:9401"}
   - {id: db-2, region: local, zone: b, address: "db-2:5432", agent: "db-2:9401"}

@@ -58,7 +58,9 @@ volumes:
     {{- end }}
     {{- $nodes = append $nodes (merge $node (pick $values "region" "zone")) }}
   {{- end }}
-  {{- $cluster := dict "postgresql" $values.postgresql "nodes" $nodes }}
+  {{- $cluster := deepCopy $values.postgresql }}
+  {{- $_ := set $cluster "type" "POSTGRESQL" }}
+  {{- $_ := set $cluster "nodes" $nodes }}
   {{- with $values.check }}
     {{- $_ := set $cluster "check" (merge . (dict "type" "POSTGRESQL")) }}
   {{- end }}

@@ -190,7 +190,7 @@ class DisplayTest {
 
     @Test
     void describeShowsFailureDomainsAsTable() {
-        cli.on("GET /clusters/db", "{'id': 'db', 'spec': {'postgresql': {}}}")
+        cli.on("GET /clusters/db", "{'id': 'db', 'spec': {'type': 'POSTGRESQL'}}")
                 .on(
                         "GET /clusters/db/readiness",
                         "{'failureDomains': [{'region': 'eu', 'nodes': ['a'], 'writes': 'BLOCKED'}]}")

@@ -29,7 +29,7 @@ class ManifestTest {
             {'id': 'db', 'version': 7, 'status': {'nodes': [{'id': 'db-1'}, {'id': 'db-2'}]}, 'spec': {
               'routes': [{'host': 'a.example', 'pathPrefix': '/', 'filters': ['SetRequestHeader=Key, SECRET']},
                          {'host': 'b.example', 'pathPrefix': '/'}],
-              'postgresql': {'listeners': {'readWrite': 5432}, 'backup': {'repository': {'directory': '/backups'}}},
+              'type': 'POSTGRESQL', 'listeners': {'readWrite': 5432}, 'backup': {'repository': {'directory': '/backups'}},
               'nodes': [{'id': 'db-1', 'labels': {'rack': 'r1'}}, {'id': 'db-2'}]}}""";
 
     @Test
@@ -246,7 +246,7 @@ class ManifestTest {
         cli.on("GET /clusters/db", DATABASE).on("PUT /clusters/db?dryRun=true", """
                 {'id': 'db', 'version': 8, 'spec': {
                   'routes': [{'host': 'a.example', 'pathPrefix': '/', 'filters': []}],
-                  'postgresql': {'listeners': {}},
+                  'type': 'POSTGRESQL', 'listeners': {},
                   'nodes': [{'id': 'db-1', 'labels': {}}]}}""");
 
         assertThat(cli.run("apply --dry-run -f -").assertExit(ExitCode.OK).out())
@@ -254,8 +254,8 @@ class ManifestTest {
                 cluster/db configured (dry run)
                   removed routes[a.example/].filters: SetRequestHeader
                   removed routes: b.example/
-                  removed postgresql.listeners.readWrite
-                  removed postgresql.backup
+                  removed listeners.readWrite
+                  removed backup
                   removed nodes[db-1].labels.rack
                   removed nodes: db-2
                 """);
@@ -285,8 +285,8 @@ class ManifestTest {
                 cluster/db deleted (dry run)
                   removed nodes: db-1, db-2
                   removed routes: a.example/, b.example/
-                  removed postgresql.listeners
-                  removed postgresql.backup
+                  removed listeners
+                  removed backup
                   removed application: db
                 """);
     }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.NodeTls;
 import dev.holdfast.testing.TestCertificate;
@@ -88,7 +88,7 @@ class ClientCertificateIT {
         }
     }
 
-    private static ClusterSettings settings(NodeProtocol protocol, TestCertificate trusted, @Nullable String bundle) {
+    private static HttpClusterSpec settings(NodeProtocol protocol, TestCertificate trusted, @Nullable String bundle) {
         NodeTls tls =
                 new NodeTls(Optional.empty(), true, Optional.of(trusted.certificate()), Optional.ofNullable(bundle));
         return TestSettings.withLongTimeouts(true).withProtocol(protocol).withTls(Optional.of(tls));

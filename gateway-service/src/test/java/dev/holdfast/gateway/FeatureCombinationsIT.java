@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.topology.ClusterSettingsBuilder;
+import dev.holdfast.model.topology.HttpClusterSpecBuilder;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.CacheSettings;
@@ -60,7 +60,7 @@ class FeatureCombinationsIT {
         /** One node fails, which causes retries and its ejection. */
         FAILING_NODE;
 
-        ClusterSettingsBuilder applyTo(ClusterSettingsBuilder settings) {
+        HttpClusterSpecBuilder applyTo(HttpClusterSpecBuilder settings) {
             return switch (this) {
                 case CACHE -> settings.cache(Optional.of(CacheSettings.DEFAULT));
                 case MIRROR -> settings.mirror(Optional.of(new MirrorSettings(NEXT, 100)));
@@ -90,8 +90,7 @@ class FeatureCombinationsIT {
     static void start(@TempDir Path directory) {
         gateway = TestGateway.start(directory);
         gateway.declare(TestSettings.withLongTimeouts(false), NODES);
-        gateway.declare(
-                NEXT, TestSettings.withoutRoutes().toBuilder().limits(LIMITS).build(), List.of(MIRROR_NODE));
+        gateway.declare(NEXT, TestSettings.withoutRoutes().with().limits(LIMITS).build(), List.of(MIRROR_NODE));
         NODES.forEach(node -> gateway.setLabels(node, Map.of("version", "v1")));
     }
 
@@ -119,7 +118,7 @@ class FeatureCombinationsIT {
     @ParameterizedTest
     @MethodSource("pairs")
     void eachPairOfFeaturesWorksTogether(Set<Feature> features) {
-        ClusterSettingsBuilder declared = TestSettings.withLongTimeouts(false).toBuilder();
+        HttpClusterSpecBuilder declared = TestSettings.withLongTimeouts(false).with();
         for (Feature feature : features) {
             declared = feature.applyTo(declared);
         }

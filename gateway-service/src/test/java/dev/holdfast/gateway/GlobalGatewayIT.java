@@ -13,7 +13,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Limits;
@@ -107,7 +107,8 @@ class GlobalGatewayIT {
                 Map.of(EU, inEu.address(), US, inUs.address()));
         declare(
                 GATEWAYS,
-                TestSettings.with(preferring(RegionPolicy.PRIORITY, List.of(EU, US))).toBuilder()
+                TestSettings.with(preferring(RegionPolicy.PRIORITY, List.of(EU, US)))
+                        .with()
                         .routes(List.of())
                         .build(),
                 Map.of(EU, address(eu), US, address(us)));
@@ -144,7 +145,7 @@ class GlobalGatewayIT {
     }
 
     /** Declares the cluster with one healthy node in each region. */
-    private static void declare(ClusterId cluster, ClusterSettings settings, Map<RegionId, Endpoint> addresses) {
+    private static void declare(ClusterId cluster, HttpClusterSpec settings, Map<RegionId, Endpoint> addresses) {
         change(CLUSTER_CHANGED.about(cluster), change -> {
             change.put(new Cluster(cluster, settings, Revision.NONE));
             addresses.forEach((region, address) -> {
@@ -189,7 +190,7 @@ class GlobalGatewayIT {
                 .routes();
         change(CLUSTER_CHANGED.about(TestGateway.SHOP), change -> {
             Cluster shop = change.cluster(TestGateway.SHOP).orElseThrow();
-            change.put(shop.withSettings(shop.settings().withRoutes(routes)));
+            change.put(shop.withSpec(StoreFixtures.httpSpec(shop).withRoutes(routes)));
         });
         awaitTables();
 
@@ -297,7 +298,7 @@ class GlobalGatewayIT {
             Cluster existing = change.cluster(TestGateway.SHOP).orElseThrow();
             change.put(new Cluster(
                     existing.id(),
-                    existing.settings().toBuilder().limits(limits).build(),
+                    StoreFixtures.httpSpec(existing).with().limits(limits).build(),
                     existing.version()));
         });
         awaitTables();

@@ -85,7 +85,8 @@ class GrpcIT {
                 .start();
         gateway = TestGateway.start(directory, "--holdfast.gateway.limits.body-idle-timeout=300ms");
         gateway.declare(
-                TestSettings.withRequestTimeout(Duration.ofMillis(300)).toBuilder()
+                TestSettings.withRequestTimeout(Duration.ofMillis(300))
+                        .with()
                         .protocol(NodeProtocol.H2C)
                         .build(),
                 List.of());

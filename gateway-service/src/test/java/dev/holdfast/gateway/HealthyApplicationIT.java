@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.model.traffic.Route;
 import io.netty.handler.codec.http.HttpMethod;
@@ -37,9 +37,8 @@ class HealthyApplicationIT {
     @RegisterExtension
     static final SharedGateway SHARED = new SharedGateway();
 
-    private static final ClusterSettings DEFAULTS = ClusterSettings.DEFAULT.toBuilder()
-            .routes(List.of(new Route("*", "/")))
-            .build();
+    private static final HttpClusterSpec DEFAULTS =
+            HttpClusterSpec.DEFAULT.with().routes(List.of(new Route("*", "/"))).build();
 
     private final TestGateway gateway = SHARED.get();
 
@@ -253,7 +252,7 @@ class HealthyApplicationIT {
 
     @Test
     void ejectsNoNodeForPathThatTimesOutEverywhere() {
-        gateway.redeclare(DEFAULTS.toBuilder()
+        gateway.redeclare(DEFAULTS.with()
                 .retries(new Retries(3, Optional.empty(), true, Duration.ofSeconds(1), 20, 3))
                 .build());
         List<String> requests =

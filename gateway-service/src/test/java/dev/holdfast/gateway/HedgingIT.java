@@ -193,7 +193,7 @@ class HedgingIT {
                 1,
                 0.0);
         gateway.redeclare(
-                TestSettings.withLongTimeouts(true).toBuilder().check(check).build());
+                TestSettings.withLongTimeouts(true).with().check(check).build());
         nodes.forEach(node -> node.setBehavior(TestNode.status(404)));
         nodes.getFirst().setBehavior(TestNode.hanging());
         for (int i = 0; i < nodes.size(); i++) {

@@ -66,9 +66,8 @@ class Http2IT {
     }
 
     private static void setNodeProtocol(NodeProtocol protocol) {
-        gateway.redeclare(TestSettings.withLongTimeouts(false).toBuilder()
-                .protocol(protocol)
-                .build());
+        gateway.redeclare(
+                TestSettings.withLongTimeouts(false).with().protocol(protocol).build());
     }
 
     @ParameterizedTest

@@ -32,7 +32,8 @@ class Http2NodesIT {
     void start(@TempDir Path directory) {
         gateway = TestGateway.start(directory, "--holdfast.gateway.upstream.max-idle=1h");
         gateway.declare(
-                TestSettings.withLongTimeouts(false).toBuilder()
+                TestSettings.withLongTimeouts(false)
+                        .with()
                         .protocol(NodeProtocol.H2C)
                         .build(),
                 List.of());

@@ -256,7 +256,8 @@ class LimitsIT {
         }
         Ejection ejection = new Ejection(
                 1000, 50, Optional.of(Duration.ofSeconds(5)), Duration.ofMinutes(1), Duration.ofMinutes(5), 50);
-        gateway.redeclare(TestSettings.withEjection(ejection).toBuilder()
+        gateway.redeclare(TestSettings.withEjection(ejection)
+                .with()
                 .retries(new Retries(3, Optional.of(Duration.ofMillis(100)), false, Duration.ofMinutes(1), 100, 1000))
                 .build());
         TestNode slow = nodes.getFirst();

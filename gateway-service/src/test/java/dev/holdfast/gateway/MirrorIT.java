@@ -7,7 +7,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.MirrorSettings;
 import dev.holdfast.model.traffic.Priority;
 import dev.holdfast.model.traffic.RateLimit;
@@ -64,7 +64,7 @@ class MirrorIT {
         next.forEach(TestNode::close);
     }
 
-    private static ClusterSettings mirrored(ClusterSettings settings, ClusterId cluster) {
+    private static HttpClusterSpec mirrored(HttpClusterSpec settings, ClusterId cluster) {
         return TestSettings.with(settings, Optional.empty(), Optional.of(new MirrorSettings(cluster, 100)));
     }
 
@@ -87,7 +87,8 @@ class MirrorIT {
     @Test
     void routeSettingsDoNotApplyToMirroredRequests() {
         RateLimit three = new RateLimit(3, Duration.ofHours(1), 3, Optional.empty());
-        gateway.redeclare(mirrored(TestSettings.fast(), NEXT).toBuilder()
+        gateway.redeclare(mirrored(TestSettings.fast(), NEXT)
+                .with()
                 .routes(List.of(new Route("*", "/", Map.of("version", "v1"), Priority.NORMAL, Optional.of(three))))
                 .build());
         gateway.setLabels(nodes.getFirst(), Map.of("version", "v1"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.Priority;
@@ -169,7 +169,7 @@ class NodeSelectionIT {
         assertThat(servedBy(send(cookie))).isEqualTo(node.name());
     }
 
-    private static ClusterSettings sticky() {
+    private static HttpClusterSpec sticky() {
         return TestSettings.with(new Balancing(
                 BalancingPolicy.WEIGHTED_ROUND_ROBIN,
                 Optional.empty(),

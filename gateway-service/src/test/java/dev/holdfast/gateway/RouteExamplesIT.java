@@ -2,10 +2,10 @@ package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.tls.PlainHttpServer;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.ClusterSpec;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.SslContext;
@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -152,11 +153,10 @@ class RouteExamplesIT {
         for (String document :
                 Files.readString(Path.of("../examples/routes", manifest)).split("\n---\n", -1)) {
             JsonNode parsed = HoldfastJson.yamlMapper().readTree(document);
-            ClusterDeclaration declared =
-                    HoldfastJson.yamlMapper().treeToValue(parsed.required("spec"), ClusterDeclaration.class);
+            ClusterSpec declared = HoldfastJson.yamlMapper().treeToValue(parsed.required("spec"), ClusterSpec.class);
             ClusterId id = new ClusterId(parsed.required("id").asString());
             nodes.add(new TestNode(id.value()));
-            gateway.declare(id, declared.toSettings(), List.of(nodes.getLast()));
+            gateway.declare(id, declared.withIdAndNodes(Optional.empty(), List.of()), List.of(nodes.getLast()));
         }
     }
 

@@ -3,7 +3,7 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.traffic.CacheSettings;
 import dev.holdfast.model.traffic.NodeProtocol;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -55,7 +55,7 @@ class StreamingIT {
     }
 
     private static void declare(boolean cache) {
-        ClusterSettings plain = TestSettings.withLongTimeouts(false);
+        HttpClusterSpec plain = TestSettings.withLongTimeouts(false);
         gateway.redeclare(cache ? TestSettings.withCache(plain, CacheSettings.DEFAULT) : plain);
     }
 
@@ -131,9 +131,8 @@ class StreamingIT {
             value = NodeProtocol.class,
             names = {"HTTP1", "H2C"})
     void slowNodeAppliesBackpressureToClient(NodeProtocol protocol) {
-        gateway.redeclare(TestSettings.withLongTimeouts(false).toBuilder()
-                .protocol(protocol)
-                .build());
+        gateway.redeclare(
+                TestSettings.withLongTimeouts(false).with().protocol(protocol).build());
         Sinks.Empty<Void> awake = Sinks.empty();
         NODE.setBehavior((request, response) ->
                 awake.asMono().thenMany(request.receive()).then(response.send().then()));

@@ -16,7 +16,7 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
@@ -143,11 +143,11 @@ public final class TestGateway implements AutoCloseable {
     }
 
     /** Declares the cluster with these nodes, odd ones in zone a and even ones in zone b, all healthy. */
-    public void declare(ClusterSettings settings, List<TestNode> nodes) {
+    public void declare(ClusterSpec settings, List<TestNode> nodes) {
         declare(SHOP, settings, nodes);
     }
 
-    void declare(ClusterId cluster, ClusterSettings settings, List<TestNode> nodes) {
+    void declare(ClusterId cluster, ClusterSpec settings, List<TestNode> nodes) {
         store.change(change -> {
             change.record(CHANGE.about(cluster));
             change.put(new Cluster(cluster, settings, Revision.NONE));
@@ -167,7 +167,7 @@ public final class TestGateway implements AutoCloseable {
         }));
     }
 
-    public void redeclare(ClusterSettings settings) {
+    public void redeclare(ClusterSpec settings) {
         change(change -> change.put(
                 new Cluster(SHOP, settings, change.cluster(SHOP).orElseThrow().version())));
     }

@@ -102,7 +102,8 @@ class UpstreamTlsIT {
     }
 
     private static void declare(NodeTls tls) {
-        gateway.redeclare(TestSettings.withLongTimeouts(false).toBuilder()
+        gateway.redeclare(TestSettings.withLongTimeouts(false)
+                .with()
                 .protocol(NodeProtocol.HTTPS)
                 .tls(Optional.of(tls))
                 .build());

@@ -58,7 +58,7 @@ public abstract class ApiTest {
     /** Its primary is {@code pg-1} after it has been {@linkplain #bootstrapPrimary bootstrapped}. */
     protected static final String ORDERS = """
             {
-              "postgresql": {"listeners": {"readWrite": 5000}},
+              "type": "POSTGRESQL", "listeners": {"readWrite": 5000},
               "nodes": [
                 {"id": "pg-1", "region": "eu", "zone": "a", "address": "10.0.0.1:5432", "agent": "10.0.0.1:8008"},
                 {"id": "pg-2", "region": "eu", "zone": "b", "address": "10.0.0.2:5432", "agent": "10.0.0.2:8008"},

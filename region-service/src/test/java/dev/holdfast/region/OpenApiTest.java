@@ -48,6 +48,6 @@ class OpenApiTest extends ApiTest {
                 .isEqualTo("#/components/schemas/PrimaryView");
         assertThat(schemas.at("/NodeSpec/properties").propertyNames()).contains("agent", "priority", "nofailover");
         assertThat(schemas.at("/NodeSpec/properties/agent/type").asString()).isEqualTo("string");
-        assertThat(schemas.at("/ClusterDeclaration/properties").propertyNames()).contains("postgresql");
+        assertThat(schemas.at("/ClusterSpec").toString()).contains("PostgresClusterSpec");
     }
 }

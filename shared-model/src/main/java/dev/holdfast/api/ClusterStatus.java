@@ -2,6 +2,7 @@ package dev.holdfast.api;
 
 import dev.holdfast.api.replication.PrimaryView;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.topology.Redundancy;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,13 @@ import java.util.Optional;
  * @param observedVersion the version from which this status was computed; gateways and agents apply it later
  * @param conditions {@code READY}: whether a healthy node receives traffic, which in an active-passive cluster must be
  *     the primary. {@code HEALTHY}: whether every enabled node is healthy
+ * @param redundancy how the cluster survives the loss of a node, which follows from its type and its spares
  * @param nodes all nodes, including those that an application or Kubernetes discovery manages
  * @param primary the primary of an active-passive cluster, once it is known
  */
 public record ClusterStatus(
-        Revision observedVersion, List<Condition> conditions, List<NodeView> nodes, Optional<PrimaryView> primary) {}
+        Revision observedVersion,
+        List<Condition> conditions,
+        Redundancy redundancy,
+        List<NodeView> nodes,
+        Optional<PrimaryView> primary) {}

@@ -2,6 +2,7 @@ package dev.holdfast.api;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.topology.ClusterSpec;
 
 /**
  * A cluster and the state of its nodes and its primary.
@@ -11,4 +12,4 @@ import dev.holdfast.model.id.Revision;
  * @param spec the declaration, which {@code PUT} accepts unchanged; secrets are masked
  * @param status the observed state
  */
-public record ClusterView(ClusterId id, Revision version, ClusterDeclaration spec, ClusterStatus status) {}
+public record ClusterView(ClusterId id, Revision version, ClusterSpec spec, ClusterStatus status) {}

@@ -2,6 +2,7 @@ package dev.holdfast.api;
 
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.topology.NodeSpec;
 
 /**
  * A node and its state.

@@ -15,15 +15,18 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.WebhookClusterSpec;
 import dev.holdfast.model.traffic.Route;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,11 +56,40 @@ public final class StoreFixtures {
     }
 
     public static Cluster cluster(String id) {
-        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
+        ClusterSpec settings = HttpClusterSpec.DEFAULT
+                .with()
                 .routes(List.of(new Route("shop.example", "/" + id)))
                 .drainTimeout(Duration.ofMillis(1_500))
                 .build();
         return new Cluster(new ClusterId(id), settings, Revision.NONE);
+    }
+
+    /** Returns the spec of a cluster of type {@code HTTP}. */
+    public static HttpClusterSpec httpSpec(Cluster cluster) {
+        return (HttpClusterSpec) cluster.spec();
+    }
+
+    /** Returns a cluster of type {@code WEBHOOK} that has all other fields of {@code base}. */
+    public static WebhookClusterSpec withWebhook(HttpClusterSpec base, WebhookSettings webhook) {
+        return new WebhookClusterSpec(
+                base.id(),
+                webhook,
+                base.routes(),
+                base.protocol(),
+                base.tls(),
+                base.check(),
+                base.balancing(),
+                base.retries(),
+                base.ejection(),
+                base.limits(),
+                base.cache(),
+                base.mirror(),
+                base.drainTimeout(),
+                base.synchronization(),
+                base.restart(),
+                base.spares(),
+                base.publish(),
+                base.nodes());
     }
 
     public static Node node(String id, String cluster, String region, String zone) {

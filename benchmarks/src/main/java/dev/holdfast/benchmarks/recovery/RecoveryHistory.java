@@ -185,7 +185,7 @@ final class RecoveryHistory {
                 : new Retention.ByCount(size);
         control.patch(
                 CLUSTER + "?confirm=" + RestoreChecker.SOURCE,
-                "{\"postgresql\": {\"backup\": {\"retention\": " + retention.patch() + "}}}");
+                "{\"type\": \"POSTGRESQL\", \"backup\": {\"retention\": " + retention.patch() + "}}");
     }
 
     private void replacePrimary(boolean crash) throws IOException, InterruptedException {

@@ -6,20 +6,19 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.Listeners;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.ClusterSettingsBuilder;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
+import dev.holdfast.model.topology.HttpClusterSpecBuilder;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.CacheSettings;
@@ -56,7 +55,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
     private static final List<String> WEB = List.of(PAGES, SHOP, STREAMS, SHADOW);
 
     void declare(Endpoint database, int listener) {
-        declare(SHADOW, ClusterSettings.DEFAULT);
+        declare(SHADOW, HttpClusterSpec.DEFAULT);
         declare(
                 PAGES,
                 routed(PAGES)
@@ -84,11 +83,11 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
         declareLedger(database, listener);
     }
 
-    private static ClusterSettingsBuilder routed(String cluster) {
-        return ClusterSettings.DEFAULT.toBuilder().routes(List.of(new Route(Route.ANY_HOST, "/" + cluster)));
+    private static HttpClusterSpecBuilder routed(String cluster) {
+        return HttpClusterSpec.DEFAULT.with().routes(List.of(new Route(Route.ANY_HOST, "/" + cluster)));
     }
 
-    private void declare(String cluster, ClusterSettings settings) {
+    private void declare(String cluster, ClusterSpec settings) {
         List<Node> nodes = IntStream.range(0, servers.size())
                 .mapToObj(server -> node(cluster, server, servers.get(server)))
                 .toList();
@@ -106,10 +105,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
                 Duration.ZERO,
                 1000,
                 0L);
-        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
-                .redundancy(Redundancy.ACTIVE_PASSIVE)
-                .postgresql(Optional.of(new PostgresSettings(FailoverPolicy.DEFAULT, listeners)))
-                .build();
+        ClusterSpec settings = PostgresClusterSpec.DEFAULT.withListeners(listeners);
         ClusterId id = new ClusterId(LEDGER);
         Node primary = node(LEDGER, 0, database);
         PrimaryRecord record = PrimaryRecord.initial(primary.id(), 1, SyncQuorum.NONE, Instant.now());

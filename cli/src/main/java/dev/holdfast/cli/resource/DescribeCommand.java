@@ -49,10 +49,10 @@ public final class DescribeCommand implements Runnable {
         ObjectNode resource = session.api().get(kind.path(id)).asObject();
         switch (kind) {
             case CLUSTER -> {
-                if (resource.at("/spec/postgresql").isObject()) {
+                if (resource.at("/spec/type").asString("").equals("POSTGRESQL")) {
                     add(resource, "failoverReadiness", () -> subresource("readiness"));
                 }
-                if (resource.at("/spec/postgresql/backup").isObject()) {
+                if (resource.at("/spec/backup").isObject()) {
                     add(resource, "backups", () -> subresource("backups"));
                 }
                 if (resource.at("/spec/spares").isObject()) {

@@ -15,13 +15,8 @@ public final class Removals {
     private static final List<String> NAME_FIELDS = List.of("id", "name", "node", "address", "region");
 
     /** The parts of a resource that operators would miss. */
-    private static final List<String> DELETED_PARTS = List.of(
-            "status/nodes",
-            "status/instances",
-            "spec/routes",
-            "spec/postgresql/listeners",
-            "spec/postgresql/backup",
-            "spec/publish");
+    private static final List<String> DELETED_PARTS =
+            List.of("status/nodes", "status/instances", "spec/routes", "spec/listeners", "spec/backup", "spec/publish");
 
     private Removals() {}
 

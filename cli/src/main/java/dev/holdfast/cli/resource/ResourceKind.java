@@ -22,7 +22,7 @@ public enum ResourceKind {
             "clusters",
             Type.DECLARED,
             "",
-            "id spec/redundancy READY=status/conditions/READY/status status/primary/primary"
+            "id spec/type status/redundancy READY=status/conditions/READY/status status/primary/primary"
                     + " status/primary/phase status/primary/epoch status/primary/durability"),
     NODE(
             "nodes",

@@ -7,7 +7,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +27,8 @@ public final class PostgresDriver implements ClusterDriver {
     }
 
     @Override
-    public boolean supports(ClusterSettings settings) {
-        return settings.postgresql().isPresent();
+    public boolean supports(ClusterSpec settings) {
+        return settings.hasAgents();
     }
 
     @Override

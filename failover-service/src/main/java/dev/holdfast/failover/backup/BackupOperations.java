@@ -84,7 +84,7 @@ public final class BackupOperations {
     public static BackupLocation requireLocation(Cluster cluster) {
         return location(cluster)
                 .orElseThrow(() -> new ProblemException(
-                        NOT_CONFIGURED, "Cluster " + cluster.id() + " has no backups; declare postgresql.backup."));
+                        NOT_CONFIGURED, "Cluster " + cluster.id() + " has no backups; declare backup."));
     }
 
     /** Returns the location with this selection, or throws {@code backups-not-configured}. */
@@ -93,7 +93,7 @@ public final class BackupOperations {
                 .orElseThrow(() -> new ProblemException(
                         NOT_CONFIGURED,
                         "Cluster " + location.cluster() + " has only one repository; declare"
-                                + " postgresql.backup.secondRepository."));
+                                + " backup.secondRepository."));
     }
 
     /** Makes a backup or deletion work on this repository. Throws {@code backups-not-configured} if it is not declared. */
@@ -135,7 +135,7 @@ public final class BackupOperations {
     }
 
     public static Optional<BackupLocation> location(Cluster cluster) {
-        return cluster.settings().backup().map(settings -> new BackupLocation(cluster.id(), settings));
+        return cluster.spec().backup().map(settings -> new BackupLocation(cluster.id(), settings));
     }
 
     /** Returns the cluster's primary, unless it has none or is being replaced. */

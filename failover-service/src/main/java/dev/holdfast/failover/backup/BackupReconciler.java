@@ -90,7 +90,7 @@ final class BackupReconciler implements Reconciler<ClusterId> {
             known = keys;
         }
         for (ClusterSnapshot snapshot : cache.get().clusters().values()) {
-            if (snapshot.cluster().settings().backup().isPresent()) {
+            if (snapshot.cluster().spec().backup().isPresent()) {
                 keys.add(snapshot.cluster().id());
             }
         }
@@ -106,7 +106,7 @@ final class BackupReconciler implements Reconciler<ClusterId> {
     public Duration reconcile(ClusterId id, ReconcileContext context) {
         Optional<ClusterSnapshot> cluster = store.read(view -> view.clusterSnapshot(id));
         Optional<BackupSettings> settings =
-                cluster.flatMap(snapshot -> snapshot.cluster().settings().backup());
+                cluster.flatMap(snapshot -> snapshot.cluster().spec().backup());
         if (settings.isEmpty()) {
             return disable(id, cluster, context);
         }

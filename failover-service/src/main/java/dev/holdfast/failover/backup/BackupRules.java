@@ -9,9 +9,9 @@ import dev.holdfast.model.backup.RepositoryName;
 import dev.holdfast.model.backup.VerificationReport;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
 import dev.holdfast.platform.operation.StepHandler;
@@ -158,7 +158,8 @@ final class BackupRules implements OperationRules<StepCall> {
         if (node.isEmpty()) {
             return PolledStep.failed("The node was removed from the cluster.");
         }
-        PostgresSettings settings = snapshot.cluster().settings().postgresql().orElseThrow();
+        PostgresClusterSpec settings =
+                snapshot.cluster().spec().as(PostgresClusterSpec.class).orElseThrow();
         RecoveryTarget target = BackupOperations.parameters(graph, RecoveryTarget.class);
         JobAction action = new JobAction.VerifyBackup(
                 target,

@@ -5,6 +5,7 @@ import dev.holdfast.api.problem.ProblemType;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
 import java.util.HashMap;
@@ -59,10 +60,10 @@ final class ImportConflicts {
 
     private static Stream<String> endpoints(Cluster cluster) {
         return Stream.concat(
-                cluster.settings().routes().stream()
+                cluster.spec().routes().stream()
                         .flatMap(route -> route.matchKey().stream())
                         .map(key -> "route " + key),
-                cluster.settings().postgresql().stream()
+                cluster.spec().as(PostgresClusterSpec.class).stream()
                         .flatMap(postgresql -> postgresql.listeners().ports().stream())
                         .map(port -> "port " + port));
     }

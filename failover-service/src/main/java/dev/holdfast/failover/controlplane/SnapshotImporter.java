@@ -15,7 +15,7 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
@@ -114,9 +114,9 @@ final class SnapshotImporter {
         Map<ClusterId, NodeId> firstNodes =
                 nodes.stream().collect(Collectors.toMap(Node::cluster, Node::id, (first, _) -> first));
         for (Cluster cluster : clusters) {
-            if (cluster.settings().redundancy() == Redundancy.N_PLUS_ONE) {
+            if (cluster.spec().redundancy() == Redundancy.N_PLUS_ONE) {
                 pauseSpares(cluster);
-            } else if (cluster.settings().failoverPolicy().isPresent()) {
+            } else if (cluster.spec().hasPrimary()) {
                 Optional.ofNullable(snapshot.primaries().getOrDefault(cluster.id(), firstNodes.get(cluster.id())))
                         .ifPresent(primary -> blockPrimary(cluster.id(), primary));
             }
@@ -142,15 +142,15 @@ final class SnapshotImporter {
     /** An active-active cluster that was declared without nodes, as for an application, also receives its nodes. */
     private List<Node> nodesToImport(List<Cluster> importedClusters) {
         Set<ClusterId> withNodes = existing.nodes().stream().map(Node::cluster).collect(Collectors.toSet());
-        Map<ClusterId, ClusterSettings> receiving = Stream.concat(
+        Map<ClusterId, ClusterSpec> receiving = Stream.concat(
                         importedClusters.stream(),
                         existing.clusters().stream()
-                                .filter(cluster -> cluster.settings().redundancy() == Redundancy.ACTIVE_ACTIVE)
+                                .filter(cluster -> cluster.spec().redundancy() == Redundancy.ACTIVE_ACTIVE)
                                 .filter(cluster -> !withNodes.contains(cluster.id())))
-                .collect(Collectors.toMap(Cluster::id, Cluster::settings));
+                .collect(Collectors.toMap(Cluster::id, Cluster::spec));
         List<Node> nodes = new ArrayList<>();
         for (Node node : snapshot.nodes()) {
-            ClusterSettings settings = receiving.get(node.cluster());
+            ClusterSpec settings = receiving.get(node.cluster());
             if (settings != null) {
                 // Incarnations restart at 0, and the node may have failed since a hook last synchronized it.
                 Optional<Long> synchronizedIn = node.synchronizedIn()
@@ -224,8 +224,8 @@ final class SnapshotImporter {
     /** Activations are decided again from the verdicts. With webhooks that promotes a node, so it needs an operator. */
     private void pauseSpares(Cluster cluster) {
         Optional<ClusterPrimary.Pause> pause = pauseOf(cluster.id())
-                .or(() -> cluster.settings()
-                        .webhook()
+                .or(() -> cluster.spec()
+                        .webhooks()
                         .map(_ -> new ClusterPrimary.Pause(operator, PAUSE_REASON, change.now())));
         if (pause.isPresent()) {
             change.put(ClusterSpares.none(cluster.id())

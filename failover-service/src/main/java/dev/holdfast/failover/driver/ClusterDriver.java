@@ -5,7 +5,7 @@ import dev.holdfast.failover.promotion.model.NodeObservation;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
 public interface ClusterDriver extends AutoCloseable {
 
     /** Returns whether this driver can control a cluster with these settings. */
-    boolean supports(ClusterSettings settings);
+    boolean supports(ClusterSpec settings);
 
     /**
      * Tracks exactly these nodes from now on, and ends any idle period.

@@ -54,7 +54,7 @@ public record ReadinessAssessor(
         step.promotion().map(DrStep.Promotion::cluster).ifPresent(cluster -> {
             checks.add(judge(rules, CheckType.FAILOVER, () -> failovers.assessReadiness(cluster), rules::failover));
             if (store.read(view -> view.cluster(cluster))
-                    .flatMap(found -> found.settings().postgresql())
+                    .filter(found -> found.spec().hasAgents())
                     .isPresent()) {
                 checks.add(judge(rules, CheckType.LAG, () -> failovers.queryReplication(cluster), rules::lag));
             }

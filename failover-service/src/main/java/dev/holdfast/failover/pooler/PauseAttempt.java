@@ -8,7 +8,7 @@ import dev.holdfast.model.policy.Pooler;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -59,7 +59,7 @@ final class PauseAttempt implements Runnable {
             ReconcilerRuntime runtime,
             Supplier<ClusterState> cache,
             ClusterPrimary stored,
-            ClusterSettings settings,
+            ClusterSpec settings,
             ReconcileContext context,
             SecretFiles secrets) {
         FailoverPolicy.Timing timing = settings.failoverPolicy().orElseThrow().timing();
@@ -182,7 +182,7 @@ final class PauseAttempt implements Runnable {
     /** Returns the sessions that may pause. A database that is paused without an obligation belongs to an operator. */
     private List<AdminSession> storeObligations(StateChange change, Map<AdminSession, Boolean> alreadyPaused) {
         if (change.primary(cluster).filter(stored -> serves(stored.record())).isEmpty()
-                || change.cluster(cluster).orElseThrow().settings().poolers().isEmpty()) {
+                || change.cluster(cluster).orElseThrow().spec().poolers().isEmpty()) {
             return List.of();
         }
         List<PoolerPause> existing = PoolerPause.readAll(change, cluster);

@@ -3,7 +3,7 @@ package dev.holdfast.failover.pooler;
 import dev.holdfast.failover.promotion.model.FailoverSnapshot.PoolerPauseResult;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -30,7 +30,7 @@ public final class PoolerPauser {
      *
      * @param stored the state that was just read or committed
      */
-    public void pause(ClusterPrimary stored, ClusterSettings settings, ReconcileContext context) {
+    public void pause(ClusterPrimary stored, ClusterSpec settings, ReconcileContext context) {
         if (attempt == null || !attempt.serves(stored.record())) {
             attempt = new PauseAttempt(runtime, cache, stored, settings, context, secrets);
             Thread.ofVirtual().name("pooler-pause-" + stored.cluster()).start(attempt);

@@ -83,7 +83,7 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
     @Override
     public Set<ClusterId> keys() {
         replica.state().clusters().forEach((id, snapshot) -> {
-            if (!snapshot.cluster().settings().poolers().isEmpty()) {
+            if (!snapshot.cluster().spec().poolers().isEmpty()) {
                 clusters.add(id);
             }
         });
@@ -108,7 +108,7 @@ public final class PoolerReconciler implements Reconciler<ClusterId>, SignalSour
                         view.now(),
                         PoolerPause.readAll(view, cluster),
                         view.cluster(cluster)
-                                .map(declared -> declared.settings().poolers())
+                                .map(declared -> declared.spec().poolers())
                                 .orElse(List.of()),
                         view.primary(cluster)));
         if (snapshot.pauses().isEmpty()) {

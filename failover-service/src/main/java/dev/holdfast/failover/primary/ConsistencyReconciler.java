@@ -61,7 +61,7 @@ final class ConsistencyReconciler implements AutoCloseable {
         boolean acceptsWrites = phase == FailoverPhase.RECOVERING || phase == FailoverPhase.STEADY;
         if (!acceptsWrites
                 || epoch == completedEpoch
-                || input.cluster().cluster().settings().postgresql().isEmpty()) {
+                || !input.cluster().cluster().spec().hasAgents()) {
             return;
         }
         if (epoch != dueEpoch && phase == FailoverPhase.STEADY) {

@@ -13,7 +13,6 @@ import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.GlobalPause;
@@ -21,6 +20,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -94,7 +94,7 @@ public record PrimaryDecisionInput(
      */
     private static Optional<Instant> failingSince(StateView view, ClusterSnapshot cluster) {
         Duration maxDetectionTime = cluster.cluster()
-                .settings()
+                .spec()
                 .check()
                 .regionalVariants()
                 .map(HealthCheck::maxDetectionTime)
@@ -111,11 +111,11 @@ public record PrimaryDecisionInput(
                         .map(health.since()::minus)
                         .orElse(health.since())
                         // The node may have failed right after its last successful check.
-                        .minus(cluster.cluster().settings().check().interval()));
+                        .minus(cluster.cluster().spec().check().interval()));
     }
 
     public FailoverPolicy policy() {
-        return cluster.cluster().settings().failoverPolicy().orElseThrow();
+        return cluster.cluster().spec().failoverPolicy().orElseThrow();
     }
 
     /** Returns the members. A node that is out of service remains a standby but is not a candidate. */
@@ -147,7 +147,7 @@ public record PrimaryDecisionInput(
 
     /** Decides which node becomes the first primary. */
     public BootstrapDecision decideBootstrap() {
-        Optional<WebhookSettings> service = cluster.cluster().settings().webhook();
+        Optional<WebhookSettings> service = cluster.cluster().spec().webhooks();
         return service.isPresent()
                 ? BootstrapDecision.decideForWebhookCluster(
                         now, cluster.cluster().version(), service.get().primary(), members(), healthVerdicts())
@@ -157,12 +157,12 @@ public record PrimaryDecisionInput(
     private BootstrapDecision decidePostgresBootstrap() {
         BootstrapDecision decision = BootstrapDecision.decide(now, policy(), members(), reports, healthVerdicts());
         boolean awaitsRestore = cluster.cluster()
-                .settings()
-                .postgresql()
-                .filter(settings -> settings.bootstrap() == PostgresSettings.Bootstrap.RESTORE)
+                .spec()
+                .as(PostgresClusterSpec.class)
+                .filter(settings -> settings.bootstrap() == PostgresClusterSpec.Bootstrap.RESTORE)
                 .isPresent();
         return awaitsRestore && decision instanceof BootstrapDecision.Create
-                ? new BootstrapDecision.Wait("postgresql.bootstrap is RESTORE; start one with POST /api/v1/restores")
+                ? new BootstrapDecision.Wait("bootstrap is RESTORE; start one with POST /api/v1/restores")
                 : decision;
     }
 
@@ -173,7 +173,7 @@ public record PrimaryDecisionInput(
      * @param revision the store's revision, which no earlier epoch of a webhook cluster exceeds
      */
     public BootstrapDecision decideAdoption(Optional<NodeId> expected, Revision revision) {
-        if (cluster.cluster().settings().webhook().isPresent()) {
+        if (cluster.cluster().spec().webhooks().isPresent()) {
             return expected.filter(healthVerdicts()::containsKey).isPresent()
                     ? BootstrapDecision.decideForWebhookCluster(
                             now, revision.next(), expected, members(), healthVerdicts())
@@ -211,15 +211,11 @@ public record PrimaryDecisionInput(
                 failingSince,
                 consistencyChecked,
                 operation,
-                !cluster.cluster().settings().poolers().isEmpty(),
+                !cluster.cluster().spec().poolers().isEmpty(),
                 poolerPause);
     }
 
     Map<String, String> parameters() {
-        return cluster.cluster()
-                .settings()
-                .postgresql()
-                .map(PostgresSettings::effectiveParameters)
-                .orElse(Map.of());
+        return cluster.cluster().spec().effectiveParameters();
     }
 }

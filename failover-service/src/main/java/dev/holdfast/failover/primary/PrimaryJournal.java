@@ -45,7 +45,7 @@ public final class PrimaryJournal {
             record(change, next, EventType.REPLICATION_CHANGED, actor, "Updated the primary state", Map.of());
         }
         List<FailoverHook> hooks = change.cluster(stored.cluster())
-                .flatMap(cluster -> cluster.settings().failoverPolicy())
+                .flatMap(cluster -> cluster.spec().failoverPolicy())
                 .map(FailoverPolicy::hooks)
                 .orElse(List.of());
         return change.put(next.withHooks(HookPlanner.planRunsAfter(stored, hooks, decision)));

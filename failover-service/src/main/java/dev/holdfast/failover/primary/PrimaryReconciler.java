@@ -85,7 +85,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     public Set<ClusterId> keys() {
         return replica.state().clusters().values().stream()
                 .map(ClusterSnapshot::cluster)
-                .filter(cluster -> cluster.settings().failoverPolicy().isPresent())
+                .filter(cluster -> cluster.spec().hasPrimary())
                 .map(Cluster::id)
                 .collect(Collectors.toSet());
     }
@@ -108,12 +108,12 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     public Duration reconcile(ClusterId id, ReconcileContext context) {
         ClusterState state = replica.state();
         ClusterSnapshot snapshot = state.clusters().get(id);
-        if (snapshot == null || snapshot.cluster().settings().failoverPolicy().isEmpty()) {
+        if (snapshot == null || !snapshot.cluster().spec().hasPrimary()) {
             release(id);
             return timings.tickInterval();
         }
         PrimarySupervisor supervisor = supervisors.get(id);
-        if (supervisor == null || !supervisor.supports(snapshot.cluster().settings())) {
+        if (supervisor == null || !supervisor.supports(snapshot.cluster().spec())) {
             release(id);
             supervisor = createSupervisor(snapshot.cluster(), context.waker());
             supervisors.put(id, supervisor);
@@ -153,7 +153,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
 
     private ClusterDriver createDriver(Cluster cluster, Runnable wake) {
         ClusterId id = cluster.id();
-        if (cluster.settings().webhook().isPresent()) {
+        if (cluster.spec().webhooks().isPresent()) {
             return new WebhookDriver(
                     id, clients.web(), clients.executor(), runtime.nanoClock(), (action, succeeded) -> {
                         metrics.recordWebhookCall(id, action.name(), succeeded);

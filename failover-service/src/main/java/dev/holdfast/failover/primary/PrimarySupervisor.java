@@ -21,7 +21,7 @@ import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
@@ -97,7 +97,7 @@ final class PrimarySupervisor implements AutoCloseable {
     private record Commit(StoredState after, PrimaryDecision decision) {}
 
     /** Returns whether this reconciler can manage a cluster with these settings. */
-    boolean supports(ClusterSettings settings) {
+    boolean supports(ClusterSpec settings) {
         return driver.supports(settings);
     }
 
@@ -153,7 +153,7 @@ final class PrimarySupervisor implements AutoCloseable {
         lastIdle = Optional.empty();
         PrimaryDecision decision = decide(stored, input);
         List<NodeCommand> commands = decision.commands(input.policy());
-        ClusterSettings settings = snapshot.cluster().settings();
+        ClusterSpec settings = snapshot.cluster().spec();
         if (decision.hasChanges()) {
             commit(context).ifPresent(committed -> {
                 ClusterPrimary after = committed.after().primary().orElseThrow();
@@ -217,7 +217,7 @@ final class PrimarySupervisor implements AutoCloseable {
 
     /** Pauses the poolers if that is among the commands, and sends the others. {@code stored} was just read. */
     private void execute(
-            List<NodeCommand> commands, ClusterPrimary stored, ClusterSettings settings, ReconcileContext context) {
+            List<NodeCommand> commands, ClusterPrimary stored, ClusterSpec settings, ReconcileContext context) {
         poolers.wake();
         List<NodeCommand> forNodes = new ArrayList<>(commands);
         if (forNodes.removeIf(NodeCommand.PausePoolers.class::isInstance)) {
@@ -242,7 +242,7 @@ final class PrimarySupervisor implements AutoCloseable {
 
     private void updateStatus(ClusterPrimary stored, PrimaryDecisionInput input, ReconcileContext context) {
         Map<NodeId, Long> lag = Map.of();
-        if (input.cluster().cluster().settings().postgresql().isPresent()) {
+        if (input.cluster().cluster().spec().hasAgents()) {
             lag = ReplicationLag.bytesByStandby(
                     input.reports().entrySet().stream()
                             .collect(Collectors.toMap(
@@ -306,7 +306,7 @@ final class PrimarySupervisor implements AutoCloseable {
     }
 
     private boolean isConsistencyChecked(ClusterState.ClusterSnapshot clusterSnapshot, ClusterPrimary current) {
-        return clusterSnapshot.cluster().settings().postgresql().isEmpty()
+        return !clusterSnapshot.cluster().spec().hasAgents()
                 || consistency.hasCheckedInEpoch(current.record().fencingToken().epoch());
     }
 

@@ -10,7 +10,6 @@ import dev.holdfast.failover.publication.decision.PublishedVersion;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.util.List;
 import java.util.Optional;
@@ -41,14 +40,13 @@ public final class PublicationQueries {
             ClusterSnapshot snapshot = view.clusterSnapshot(cluster)
                     .orElseThrow(() -> new ProblemException(
                             ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
-            Optional<DesiredEndpoints> endpoints =
-                    snapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE
-                            ? DesiredEndpoints.of(snapshot, view.revision())
-                            : DesiredEndpoints.ofNodes(
-                                    snapshot,
-                                    view.revision(),
-                                    DisabledRegions.of(view.routingControls()).shares(),
-                                    view.now());
+            Optional<DesiredEndpoints> endpoints = snapshot.cluster().spec().hasPrimary()
+                    ? DesiredEndpoints.of(snapshot, view.revision())
+                    : DesiredEndpoints.ofNodes(
+                            snapshot,
+                            view.revision(),
+                            DisabledRegions.of(view.routingControls()).shares(),
+                            view.now());
             return new DesiredState(snapshot, endpoints);
         });
         Optional<DesiredEndpoints> endpoints = desiredState.endpoints();

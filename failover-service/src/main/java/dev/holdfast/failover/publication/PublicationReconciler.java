@@ -4,7 +4,6 @@ import dev.holdfast.failover.publication.decision.DesiredEndpoints;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -172,7 +171,7 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
 
     private Optional<DesiredEndpoints> desiredEndpoints(
             ClusterState state, ClusterState.ClusterSnapshot clusterSnapshot) {
-        return clusterSnapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE
+        return clusterSnapshot.cluster().spec().hasPrimary()
                 ? DesiredEndpoints.of(clusterSnapshot, state.revision())
                 : DesiredEndpoints.ofNodes(
                         clusterSnapshot, state.revision(), state.off().shares(), clock.instant());

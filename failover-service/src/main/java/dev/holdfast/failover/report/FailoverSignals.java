@@ -9,6 +9,7 @@ import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.postgres.ReplicationSlot;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,8 +83,7 @@ public record FailoverSignals(
     /** A server that passes its health checks without its agent raises no other alert. */
     private Optional<Signal> unreachableAgent(Node node) {
         return snapshot.healthOf(node.id())
-                .filter(health -> health.routable()
-                        && snapshot.cluster().settings().postgresql().isPresent())
+                .filter(health -> health.routable() && snapshot.cluster().spec().hasAgents())
                 .map(_ -> Signal.of(
                         AlertType.NODE_PROBLEM,
                         Signal.labelsOf(node),
@@ -136,8 +136,8 @@ public record FailoverSignals(
     private Optional<String> weakenedDurability() {
         String risks = reasons(condition -> condition.type() == FailoverReadiness.ConditionType.DURABILITY_WEAKENED);
         boolean quorumDeclared = snapshot.cluster()
-                .settings()
-                .postgresql()
+                .spec()
+                .as(PostgresClusterSpec.class)
                 .filter(postgresql -> postgresql.failover().durability() != FailoverPolicy.Durability.ASYNC)
                 .isPresent();
         boolean quorumMissing = snapshot.primary()

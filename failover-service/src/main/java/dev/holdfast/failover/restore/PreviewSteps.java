@@ -8,6 +8,7 @@ import dev.holdfast.model.backup.ClusterHistory;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.operation.StepHandler;
 import dev.holdfast.platform.operation.StepResult;
@@ -123,7 +124,7 @@ record PreviewSteps(
 
     private Optional<StepResult> run(UUID job, JobAction action) {
         if (location.isEmpty()) {
-            return PolledStep.failed("postgresql.backup was removed during the restore.");
+            return PolledStep.failed("backup was removed during the restore.");
         }
         return JobClient.toResult(node, jobs.run(node, job, location.get(), action, JOB_TIMEOUT));
     }
@@ -133,6 +134,6 @@ record PreviewSteps(
     }
 
     private Map<String, String> parameters() {
-        return cluster.settings().postgresql().orElseThrow().parameters();
+        return cluster.spec().as(PostgresClusterSpec.class).orElseThrow().parameters();
     }
 }

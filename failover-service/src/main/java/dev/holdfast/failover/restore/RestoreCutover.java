@@ -166,8 +166,7 @@ final class RestoreCutover {
     }
 
     private Optional<StepResult> sendRestore(Node node, UUID job, FencingToken token) {
-        Map<String, String> serverParameters =
-                cluster.cluster().settings().postgresql().orElseThrow().effectiveParameters();
+        Map<String, String> serverParameters = cluster.cluster().spec().effectiveParameters();
         // Clients of the old data reconnect at once. A new cluster gets its quorum from the bootstrap, which could not
         // restart a server that waits for standbys.
         SyncQuorum quorum = parameters.inPlace()
@@ -222,12 +221,8 @@ final class RestoreCutover {
             return restored;
         }
         // Leave half of the freshness period for the decision, as for an operator's request.
-        Duration freshness = cluster.cluster()
-                .settings()
-                .failoverPolicy()
-                .orElseThrow()
-                .timing()
-                .freshness();
+        Duration freshness =
+                cluster.cluster().spec().failoverPolicy().orElseThrow().timing().freshness();
         var responses = survey.queryStatus(NodeAddresses.of(cluster.nodes()), freshness.dividedBy(2));
         FailoverSnapshot snapshot =
                 store.read(view -> PrimaryDecisionInput.of(view, cluster, survey.toDecisionReports(responses))

@@ -8,12 +8,12 @@ import dev.holdfast.failover.primary.api.FailoverCommands;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationStep;
@@ -54,12 +54,16 @@ public final class RestoreOperations {
         Optional<PrimaryRecord> record = cluster.primary().map(ClusterPrimary::record);
         boolean confirmed = checkConfirmation(id, request.confirm(), record.isPresent() && !request.pauses());
         if (record.isEmpty()
-                && cluster.cluster().settings().postgresql().orElseThrow().bootstrap()
-                        != PostgresSettings.Bootstrap.RESTORE) {
+                && cluster.cluster()
+                                .spec()
+                                .as(PostgresClusterSpec.class)
+                                .orElseThrow()
+                                .bootstrap()
+                        != PostgresClusterSpec.Bootstrap.RESTORE) {
             throw new ProblemException(
                     ProblemCode.NO_PRIMARY,
                     "Cluster " + id + " has no primary yet. To restore it as a new cluster, declare it with"
-                            + " postgresql.bootstrap: RESTORE.");
+                            + " bootstrap: RESTORE.");
         }
         NodeId node = selectNode(cluster, request.node()).id();
         RestoreParameters parameters = new RestoreParameters(

@@ -13,6 +13,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.operation.OperationRules;
 import dev.holdfast.platform.operation.StepGraph;
 import dev.holdfast.platform.operation.StepHandler;
@@ -63,8 +64,8 @@ final class RestoreRules implements OperationRules<StepCall> {
         this.calls = calls;
         this.parameters = BackupOperations.parameters(graph, RestoreParameters.class);
         ClusterId id = graph.operation().subject().cluster().orElseThrow();
-        this.cluster = view.clusterSnapshot(id)
-                .filter(found -> found.cluster().settings().postgresql().isPresent());
+        this.cluster =
+                view.clusterSnapshot(id).filter(found -> found.cluster().spec().hasAgents());
         this.source = id.equals(parameters.source()) ? cluster : view.clusterSnapshot(parameters.source());
         this.sourceLocation = BackupOperations.sourceLocation(view, id, parameters.source());
     }
@@ -229,7 +230,7 @@ final class RestoreRules implements OperationRules<StepCall> {
         Cluster declared = cluster.orElseThrow().cluster();
         Optional<BackupLocation> own = BackupOperations.location(declared);
         if (sourceLocation.isEmpty()) {
-            return PolledStep.failed("postgresql.backup was removed during the restore.");
+            return PolledStep.failed("backup was removed during the restore.");
         }
         if (wouldLoseUnarchivedCommits()) {
             return PolledStep.failed(
@@ -244,7 +245,7 @@ final class RestoreRules implements OperationRules<StepCall> {
                 parameters.target(),
                 parameters.reservedTimeline(),
                 own,
-                declared.settings().postgresql().orElseThrow().parameters(),
+                declared.spec().as(PostgresClusterSpec.class).orElseThrow().parameters(),
                 source.flatMap(BackupOperations::history).map(known -> known.identifiedBy(otherSourceIdentifier())));
         return JobClient.toResult(
                 node, clients.jobs().run(node, recoveryJob(), sourceLocation.get(), action, LONG_TIMEOUT));

@@ -92,7 +92,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
     }
 
     static boolean hasSpares(Cluster cluster) {
-        return cluster.settings().redundancy() == Redundancy.N_PLUS_ONE;
+        return cluster.spec().redundancy() == Redundancy.N_PLUS_ONE;
     }
 
     @Override

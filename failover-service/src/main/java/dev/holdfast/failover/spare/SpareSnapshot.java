@@ -14,9 +14,10 @@ import dev.holdfast.model.replication.PendingSpareWork.Takeover;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.topology.SpareSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -132,8 +133,10 @@ record SpareSnapshot(
     }
 
     static SpareSnapshot of(Instant now, ClusterSnapshot cluster, boolean globallyPaused) {
-        ClusterSettings settings = cluster.cluster().settings();
-        SpareSettings spares = settings.spares().orElse(SpareSettings.DEFAULT);
+        ClusterSpec settings = cluster.cluster().spec();
+        SpareSettings spares = settings.as(RoutedClusterSpec.class)
+                .flatMap(RoutedClusterSpec::spares)
+                .orElseThrow();
         int regular = (int) cluster.nodes().stream()
                 .filter(node -> !node.failover().spare())
                 .count();
@@ -145,7 +148,7 @@ record SpareSnapshot(
                 cluster.nodes().stream().map(node -> member(node, cluster)).toList(),
                 stored,
                 globallyPaused || stored.paused().isPresent(),
-                new ManagedService(settings.webhook(), settings.drainTimeout(), Map.of()));
+                new ManagedService(settings.webhooks(), settings.drainTimeout(), Map.of()));
     }
 
     /** Returns the initial state, whose epoch exceeds any epoch of a deleted cluster with the same ID. */
@@ -225,7 +228,7 @@ record SpareSnapshot(
     }
 
     private static Member member(Node node, ClusterSnapshot cluster) {
-        ClusterSettings settings = cluster.cluster().settings();
+        ClusterSpec settings = cluster.cluster().spec();
         Optional<NodeHealth> health = cluster.healthOf(node.id());
         boolean isDown = health.filter(known -> known.decided().isPresent() && !known.routable())
                 .isPresent();
@@ -240,12 +243,12 @@ record SpareSnapshot(
                 isDown || isRejoining(node, settings, health));
     }
 
-    private static boolean isRejoining(Node node, ClusterSettings settings, Optional<NodeHealth> health) {
+    private static boolean isRejoining(Node node, ClusterSpec settings, Optional<NodeHealth> health) {
         return health.filter(known -> known.incarnation() > 0).isPresent()
                 && node.phase(settings, health) != NodePhase.SERVING;
     }
 
-    private static State state(Node node, ClusterSettings settings, Optional<NodeHealth> health) {
+    private static State state(Node node, ClusterSpec settings, Optional<NodeHealth> health) {
         if (node.takesTraffic(settings, health)) {
             return State.SERVING;
         }

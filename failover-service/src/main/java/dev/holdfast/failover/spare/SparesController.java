@@ -122,6 +122,6 @@ class SparesController {
                         snapshot, view.now(), view.globalPause().isPresent())
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.WRONG_KIND_OF_CLUSTER,
-                        "Cluster " + id + " has no spares because its redundancy is not N_PLUS_ONE."));
+                        "Cluster " + id + " has no spares; declare spares for it first."));
     }
 }

@@ -119,8 +119,8 @@ public final class SyntheticAgentReports {
     /** A healthy standby is promotable. An unhealthy one has no report, except when a rejoin request is due. */
     private Optional<NodeObservation> standbyReport(NodeId node, Optional<LastWebhookCall> call) {
         boolean mustRejoin = snapshot.cluster()
-                .settings()
-                .webhook()
+                .spec()
+                .webhooks()
                 .flatMap(WebhookAction.REJOIN::url)
                 .isPresent();
         boolean rejoined = call.filter(last -> last.isCompleted(

@@ -10,7 +10,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +35,7 @@ public final class WebhookDriver implements ClusterDriver {
     }
 
     @Override
-    public boolean supports(ClusterSettings settings) {
+    public boolean supports(ClusterSpec settings) {
         return settings.routesToPrimaryOnly();
     }
 
@@ -66,7 +66,7 @@ public final class WebhookDriver implements ClusterDriver {
         Optional<Node> node = snapshot.get().nodes().stream()
                 .filter(member -> member.id().equals(command.node()))
                 .findFirst();
-        Optional<WebhookSettings> settings = snapshot.get().cluster().settings().webhook();
+        Optional<WebhookSettings> settings = snapshot.get().cluster().spec().webhooks();
         if (node.isEmpty() || settings.isEmpty()) {
             return;
         }

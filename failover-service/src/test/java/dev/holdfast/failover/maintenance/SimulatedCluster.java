@@ -32,8 +32,8 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.client.CallHeaders;
@@ -172,8 +172,9 @@ public final class SimulatedCluster {
         return Objects.requireNonNull(processes.get(id));
     }
 
-    public static ClusterSettings settings(boolean hook) {
-        return ClusterSettings.DEFAULT.toBuilder()
+    public static HttpClusterSpec settings(boolean hook) {
+        return HttpClusterSpec.DEFAULT
+                .with()
                 .drainTimeout(Duration.ofSeconds(10))
                 .restart(
                         hook

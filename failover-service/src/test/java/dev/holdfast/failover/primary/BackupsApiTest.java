@@ -24,7 +24,7 @@ import dev.holdfast.model.backup.BackupSchedule;
 import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.backup.VerificationReport;
-import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -388,7 +388,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
         repository().add(BackupType.FULL, Optional.empty());
         reconcileBackupsUntil(() -> !events("BACKUPS_ENABLED").isEmpty());
 
-        CLUSTERS.declareBackups(db, Optional.empty(), PostgresSettings.Bootstrap.INITDB);
+        CLUSTERS.declareBackups(db, Optional.empty(), PostgresClusterSpec.Bootstrap.INITDB);
         backupReconciler.runOnce();
         assertThat(events("BACKUPS_DISABLED")).as("the servers still archive").isEmpty();
         reconcileBackupsUntil(() -> !events("BACKUPS_DISABLED").isEmpty());
@@ -533,7 +533,7 @@ class BackupsApiTest extends RecoveryApiTestBase {
 
         BackupSettings moved = HoldfastJson.jsonMapper()
                 .readValue("{\"repository\": {\"directory\": \"/new\"}}", BackupSettings.class);
-        CLUSTERS.declareBackups(db, Optional.of(moved), PostgresSettings.Bootstrap.INITDB);
+        CLUSTERS.declareBackups(db, Optional.of(moved), PostgresClusterSpec.Bootstrap.INITDB);
 
         backupStatus().andExpect(jsonPath("$.problems", not(hasItem(containsString("The last backup failed")))));
         reconcileBackupsUntil(() -> !repository().backups.isEmpty());

@@ -322,11 +322,12 @@ class ControlPlaneSnapshotTest extends FailoverApiTestBase {
         try (FakeWebhookService service = new FakeWebhookService()) {
             change(change -> {
                 Cluster cluster = change.cluster(pool).orElseThrow();
-                change.put(cluster.withSettings(cluster.settings().toBuilder()
-                        .webhook(Optional.of(webhooks(service)))
-                        .synchronization(
-                                Optional.of(new SynchronizationHook("/", Duration.ofSeconds(1), Duration.ofSeconds(1))))
-                        .build()));
+                change.put(
+                        cluster.withSpec(StoreFixtures.withWebhook(StoreFixtures.httpSpec(cluster), webhooks(service))
+                                .with()
+                                .synchronization(Optional.of(
+                                        new SynchronizationHook("/", Duration.ofSeconds(1), Duration.ofSeconds(1))))
+                                .build()));
             });
         }
         byte[] file = export();

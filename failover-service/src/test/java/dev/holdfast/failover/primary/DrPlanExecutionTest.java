@@ -282,7 +282,8 @@ class DrPlanExecutionTest extends DrPlanTestBase {
             Cluster shop = change.cluster(new ClusterId("shop")).orElseThrow();
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared a capacity"));
             Limits limits = HoldfastJson.jsonMapper().readValue("{\"nodeRate\": 100}", Limits.class);
-            return change.put(new Cluster(shop.id(), shop.settings().withLimits(limits), shop.version()));
+            return change.put(
+                    new Cluster(shop.id(), StoreFixtures.httpSpec(shop).withLimits(limits), shop.version()));
         });
 
         assertThat(assessor.assess(plan.declaration()).status()).isEqualTo(DrPlanReadiness.Status.UNKNOWN);

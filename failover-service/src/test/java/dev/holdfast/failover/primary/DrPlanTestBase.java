@@ -50,6 +50,7 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.operation.OperationDefinition;
@@ -290,9 +291,8 @@ abstract class DrPlanTestBase {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(db));
             Cluster cluster = change.cluster(db).orElseThrow();
-            return change.put(cluster.withSettings(cluster.settings()
-                    .withPostgresql(
-                            cluster.settings().postgresql().map(old -> old.withBackup(Optional.of(settings))))));
+            return change.put(
+                    cluster.withSpec(((PostgresClusterSpec) cluster.spec()).withBackup(Optional.of(settings))));
         });
     }
 

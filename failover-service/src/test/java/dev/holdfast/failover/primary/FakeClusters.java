@@ -21,17 +21,18 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.ConsistencyCheck;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.policy.Listeners;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import dev.holdfast.model.topology.SpareSettings;
+import dev.holdfast.model.topology.WebhookClusterSpec;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -67,6 +68,16 @@ final class FakeClusters {
                     Duration.ofMillis(100)),
             FailoverPolicy.Flapping.DEFAULT);
 
+    private static final HttpClusterSpec HTTP =
+            StoreFixtures.httpSpec(StoreFixtures.cluster("any")).withRoutes(List.of());
+
+    private static final PostgresClusterSpec POSTGRES = PostgresClusterSpec.DEFAULT
+            .with()
+            .failover(POLICY)
+            .check(HTTP.check())
+            .drainTimeout(HTTP.drainTimeout())
+            .build();
+
     private volatile Duration clockOffset = Duration.ZERO;
     final InMemoryClusterStateStore store = new InMemoryClusterStateStore(this::now);
     private final Map<NodeId, FakeAgent> agents = new ConcurrentHashMap<>();
@@ -93,11 +104,7 @@ final class FakeClusters {
         FakeBackupAgent.Repository repository = new FakeBackupAgent.Repository(this::now);
         nodes.forEach(node -> peers.put(node, new FakeAgent(cluster, node, peers, repository)));
         agents.putAll(peers);
-        declare(
-                cluster,
-                Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(POLICY, Listeners.NONE)),
-                Optional.empty());
+        declare(cluster, POSTGRES);
         putHealthyNodes(cluster);
         return cluster;
     }
@@ -111,7 +118,7 @@ final class FakeClusters {
     /** Declares a webhook cluster whose nodes are healthy. */
     ClusterId declareWebhookCluster(String name, WebhookSettings webhook) {
         ClusterId cluster = new ClusterId(name);
-        declare(cluster, Redundancy.ACTIVE_PASSIVE, Optional.empty(), Optional.of(webhook));
+        declare(cluster, StoreFixtures.withWebhook(HTTP, webhook));
         putHealthyNodes(cluster);
         return cluster;
     }
@@ -119,7 +126,7 @@ final class FakeClusters {
     /** Declares an N+1 cluster with healthy nodes, of which c is the spare. */
     ClusterId declareWithSpare(String name) {
         ClusterId cluster = new ClusterId(name);
-        declare(cluster, Redundancy.N_PLUS_ONE, Optional.empty(), Optional.empty());
+        declare(cluster, HTTP.withSpares(Optional.of(SpareSettings.DEFAULT)));
         putHealthyNodes(cluster);
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.NODE_DECLARED).about(cluster));
@@ -155,26 +162,25 @@ final class FakeClusters {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(cluster));
             Cluster declared = change.cluster(cluster).orElseThrow();
-            return change.put(new Cluster(cluster, declared.settings().withHooks(hooks), declared.version()));
+            return change.put(declared.withSpec(
+                    switch (declared.spec()) {
+                        case PostgresClusterSpec spec ->
+                            spec.withFailover(spec.failover().with(hooks));
+                        case WebhookClusterSpec spec ->
+                            spec.withWebhook(spec.webhook().with(hooks));
+                        case HttpClusterSpec _ -> throw new IllegalArgumentException(cluster + " cannot have hooks");
+                    }));
         });
     }
 
     /** Sets the cluster's PostgreSQL parameters. */
     void declareParameters(ClusterId cluster, Map<String, String> parameters) {
-        declare(
-                cluster,
-                Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(POLICY, Listeners.NONE, parameters)),
-                Optional.empty());
+        declare(cluster, POSTGRES.withParameters(parameters));
     }
 
     /** Sets the cluster's backups and how it gets its first database. */
-    void declareBackups(ClusterId cluster, Optional<BackupSettings> backup, PostgresSettings.Bootstrap bootstrap) {
-        declare(
-                cluster,
-                Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(POLICY, Listeners.NONE, Map.of(), backup, bootstrap)),
-                Optional.empty());
+    void declareBackups(ClusterId cluster, Optional<BackupSettings> backup, PostgresClusterSpec.Bootstrap bootstrap) {
+        declare(cluster, POSTGRES.withBackup(backup).withBootstrap(bootstrap));
     }
 
     /** Switches the cluster to async durability, in which the primary acknowledges writes under a lease. */
@@ -186,11 +192,7 @@ final class FakeClusters {
                 POLICY.maximumLagOnFailover(),
                 POLICY.timing(),
                 POLICY.flapping());
-        declare(
-                cluster,
-                Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(policy, Listeners.NONE)),
-                Optional.empty());
+        declare(cluster, POSTGRES.withFailover(policy));
     }
 
     /** Sets the timeouts for fencing, promotion and verification, which are 1 s by default. */
@@ -198,11 +200,7 @@ final class FakeClusters {
         FailoverPolicy.Timing base = POLICY.timing();
         FailoverPolicy policy = POLICY.withTiming(new FailoverPolicy.Timing(
                 base.freshness(), timeout, timeout, timeout, base.recover(), base.lease(), base.leaseMargin()));
-        declare(
-                cluster,
-                Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(policy, Listeners.NONE)),
-                Optional.empty());
+        declare(cluster, POSTGRES.withFailover(policy));
     }
 
     /** Sets the consistency checks that run after a failover. */
@@ -218,11 +216,7 @@ final class FakeClusters {
                 new FailoverPolicy.Verification(checks, Duration.ofSeconds(1)),
                 FailoverPolicy.OnStandbyLoss.WAIT,
                 FailoverPolicy.FailureDomain.NODE);
-        declare(
-                cluster,
-                Redundancy.ACTIVE_PASSIVE,
-                Optional.of(new PostgresSettings(policy, Listeners.NONE)),
-                Optional.empty());
+        declare(cluster, POSTGRES.withFailover(policy));
     }
 
     void setAdminState(NodeId node, AdminState state) {
@@ -244,30 +238,18 @@ final class FakeClusters {
     /** Declares an active-active cluster without nodes. */
     ClusterId declareActiveActive(String name) {
         ClusterId cluster = new ClusterId(name);
-        declare(cluster, Redundancy.ACTIVE_ACTIVE, Optional.empty(), Optional.empty());
+        declare(cluster, HTTP);
         return cluster;
     }
 
-    private void declare(
-            ClusterId cluster,
-            Redundancy redundancy,
-            Optional<PostgresSettings> postgresql,
-            Optional<WebhookSettings> webhook) {
-        ClusterSettings base = StoreFixtures.cluster(cluster.value()).settings();
+    private void declare(ClusterId cluster, ClusterSpec spec) {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(cluster));
             if (change.region(new RegionId("eu")).isEmpty()) {
                 change.put(StoreFixtures.region("eu", "a"));
             }
             return change.put(new Cluster(
-                    cluster,
-                    base.toBuilder()
-                            .redundancy(redundancy)
-                            .routes(List.of())
-                            .postgresql(postgresql)
-                            .webhook(webhook)
-                            .build(),
-                    change.cluster(cluster).map(Cluster::version).orElse(Revision.NONE)));
+                    cluster, spec, change.cluster(cluster).map(Cluster::version).orElse(Revision.NONE)));
         });
     }
 

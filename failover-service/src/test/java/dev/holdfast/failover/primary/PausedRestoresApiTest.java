@@ -11,8 +11,8 @@ import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
@@ -243,7 +243,7 @@ class PausedRestoresApiTest extends RecoveryApiTestBase {
 
     @Test
     void newClusterNeedsNoConfirmation() throws Exception {
-        CLUSTERS.declareBackups(db, Optional.of(BACKUPS), PostgresSettings.Bootstrap.RESTORE);
+        CLUSTERS.declareBackups(db, Optional.of(BACKUPS), PostgresClusterSpec.Bootstrap.RESTORE);
         OperationId id = pause();
 
         approve(id, "").andExpect(status().isAccepted());

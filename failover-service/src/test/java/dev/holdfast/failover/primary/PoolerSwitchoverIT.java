@@ -22,9 +22,9 @@ import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Pooler;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.testing.FreePort;
@@ -236,9 +236,10 @@ class PoolerSwitchoverIT {
         clusters.store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(DB));
             Cluster declared = change.cluster(DB).orElseThrow();
-            PostgresSettings settings = PostgresSettings.DEFAULT.withPoolers(List.of(poolers));
-            return change.put(
-                    new Cluster(DB, declared.settings().withPostgresql(Optional.of(settings)), declared.version()));
+            PostgresClusterSpec settings = PostgresClusterSpec.DEFAULT
+                    .withCheck(declared.spec().check())
+                    .withPoolers(List.of(poolers));
+            return change.put(new Cluster(DB, settings, declared.version()));
         });
     }
 

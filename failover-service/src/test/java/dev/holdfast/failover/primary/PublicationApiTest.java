@@ -9,7 +9,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,10 +55,10 @@ class PublicationApiTest extends FailoverApiTestBase {
     private void publish(Publication publication) {
         CLUSTERS.store.change(change -> {
             Cluster cluster = change.cluster(db).orElseThrow();
-            ClusterSettings base = cluster.settings();
+            PostgresClusterSpec base = (PostgresClusterSpec) cluster.spec();
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(db));
             return change.put(new Cluster(
-                    db, base.toBuilder().publish(Optional.of(publication)).build(), cluster.version()));
+                    db, base.with().publish(Optional.of(publication)).build(), cluster.version()));
         });
     }
 }

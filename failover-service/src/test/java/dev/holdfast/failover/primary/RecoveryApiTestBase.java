@@ -9,8 +9,8 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
@@ -59,7 +59,7 @@ abstract class RecoveryApiTestBase extends FailoverApiTestBase {
 
     /** Declares backups, and waits until every server archives. The primary is a. */
     void startWithBackups(BackupSettings settings) {
-        CLUSTERS.declareBackups(db, Optional.of(settings), PostgresSettings.Bootstrap.INITDB);
+        CLUSTERS.declareBackups(db, Optional.of(settings), PostgresClusterSpec.Bootstrap.INITDB);
         reconcileUntil(() -> CLUSTERS.isFullyRecovered(db) && agents().stream().allMatch(FakeAgent::isArchiving));
     }
 

@@ -21,10 +21,10 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.BackupType;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;
@@ -53,7 +53,7 @@ class RestoresApiTest extends RecoveryApiTestBase {
     }
 
     private void declareNewCluster() {
-        CLUSTERS.declareBackups(db, Optional.of(BACKUPS), PostgresSettings.Bootstrap.RESTORE);
+        CLUSTERS.declareBackups(db, Optional.of(BACKUPS), PostgresClusterSpec.Bootstrap.RESTORE);
         repository().add(BackupType.FULL, Optional.empty());
     }
 
@@ -371,7 +371,7 @@ class RestoresApiTest extends RecoveryApiTestBase {
                 {"repository": {"directory": "/backups"}, "pgbackrest": {"stanza": "main"}}""", BackupSettings.class);
         startWithBackups(settings);
         ClusterId copy = CLUSTERS.declare(db + "-copy");
-        CLUSTERS.declareBackups(copy, Optional.of(BACKUPS), PostgresSettings.Bootstrap.RESTORE);
+        CLUSTERS.declareBackups(copy, Optional.of(BACKUPS), PostgresClusterSpec.Bootstrap.RESTORE);
         FakeBackupAgent.Repository storage = CLUSTERS.agent(copy, "a").backups.repository;
         storage.add(BackupType.FULL, Optional.empty());
         storage.held.add(JobAction.StageRestore.class);
@@ -642,10 +642,10 @@ class RestoresApiTest extends RecoveryApiTestBase {
 
     @Test
     void rejectsClusterThatIsAboutToCreateAnEmptyDatabase() throws Exception {
-        CLUSTERS.declareBackups(db, Optional.of(BACKUPS), PostgresSettings.Bootstrap.INITDB);
+        CLUSTERS.declareBackups(db, Optional.of(BACKUPS), PostgresClusterSpec.Bootstrap.INITDB);
 
         mvc.perform(request("", ""))
                 .andExpect(jsonPath("$.code").value("no-primary"))
-                .andExpect(jsonPath("$.detail", containsString("postgresql.bootstrap: RESTORE")));
+                .andExpect(jsonPath("$.detail", containsString("bootstrap: RESTORE")));
     }
 }

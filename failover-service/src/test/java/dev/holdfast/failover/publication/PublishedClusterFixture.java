@@ -12,7 +12,6 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -24,10 +23,10 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.util.List;
 import java.util.Map;
@@ -57,14 +56,8 @@ public final class PublishedClusterFixture {
         });
     }
 
-    private static ClusterSettings settings(Optional<Publication> publish) {
-        ClusterSettings plain = StoreFixtures.cluster(ORDERS.value()).settings();
-        return plain.toBuilder()
-                .redundancy(Redundancy.ACTIVE_PASSIVE)
-                .routes(List.of())
-                .postgresql(Optional.of(PostgresSettings.DEFAULT))
-                .publish(publish)
-                .build();
+    private static ClusterSpec settings(Optional<Publication> publish) {
+        return PostgresClusterSpec.DEFAULT.withPublish(publish);
     }
 
     public static NodeId id(int number) {

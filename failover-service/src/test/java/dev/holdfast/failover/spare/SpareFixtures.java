@@ -16,10 +16,10 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettingsBuilder;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.SpareSettings;
 import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
@@ -33,7 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.springframework.web.client.RestClient;
 
 /** Creates spare reconcilers on the in-memory store. They make each call synchronously on the calling thread. */
@@ -64,16 +64,17 @@ final class SpareFixtures {
     }
 
     /** Declares the N+1 cluster shop, in which shop-a and shop-b serve and shop-s is the spare. */
-    static void declareShop(ClusterStateStore store, UnaryOperator<ClusterSettingsBuilder> customizer) {
+    static void declareShop(ClusterStateStore store, Function<HttpClusterSpec, ClusterSpec> customizer) {
         ClusterId shop = new ClusterId("shop");
-        ClusterSettingsBuilder settings = StoreFixtures.cluster(shop.value()).settings().toBuilder()
-                .redundancy(Redundancy.N_PLUS_ONE)
+        HttpClusterSpec settings = StoreFixtures.httpSpec(StoreFixtures.cluster(shop.value()))
+                .with()
                 .routes(List.of())
-                .spares(Optional.of(new SpareSettings(Optional.empty(), Duration.ofSeconds(30))));
+                .spares(Optional.of(new SpareSettings(Optional.empty(), Duration.ofSeconds(30))))
+                .build();
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(shop));
             change.put(StoreFixtures.region("eu", "a"));
-            change.put(new Cluster(shop, customizer.apply(settings).build(), Revision.NONE));
+            change.put(new Cluster(shop, customizer.apply(settings), Revision.NONE));
             change.put(node(new NodeId("shop-a"), false));
             change.put(node(new NodeId("shop-b"), false));
             return change.put(node(new NodeId("shop-s"), true));

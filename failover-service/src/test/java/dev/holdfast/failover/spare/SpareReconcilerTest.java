@@ -159,7 +159,8 @@ class SpareReconcilerTest {
             SynchronizationHook hook = new SynchronizationHook("/ready", Duration.ofSeconds(1), Duration.ofSeconds(2));
             return change.put(new Cluster(
                     SHOP,
-                    declared.settings().toBuilder()
+                    StoreFixtures.httpSpec(declared)
+                            .with()
                             .synchronization(Optional.of(hook))
                             .build(),
                     declared.version()));

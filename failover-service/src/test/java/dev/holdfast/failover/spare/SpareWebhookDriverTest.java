@@ -119,7 +119,7 @@ class SpareWebhookDriverTest {
         private boolean bothReplicasActive;
 
         Fixture() {
-            SpareFixtures.declareShop(store, settings -> settings.webhook(Optional.of(webhook())));
+            SpareFixtures.declareShop(store, settings -> StoreFixtures.withWebhook(settings, webhook()));
             for (String node : List.of("shop-a", "shop-b", "shop-s")) {
                 setHealth(new NodeId(node), HealthStatus.HEALTHY);
             }

@@ -27,10 +27,9 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,15 +75,9 @@ class SyntheticAgentReportsTest {
             List.of());
 
     private ClusterState.ClusterSnapshot members() {
-        ClusterSettings plain = StoreFixtures.cluster(MAIL.value()).settings();
-        Cluster cluster = new Cluster(
-                MAIL,
-                plain.toBuilder()
-                        .redundancy(Redundancy.ACTIVE_PASSIVE)
-                        .routes(List.of())
-                        .webhook(Optional.of(WEBHOOK))
-                        .build(),
-                new Revision(1));
+        HttpClusterSpec plain = StoreFixtures.httpSpec(StoreFixtures.cluster(MAIL.value()));
+        Cluster cluster =
+                new Cluster(MAIL, StoreFixtures.withWebhook(plain.withRoutes(List.of()), WEBHOOK), new Revision(1));
         List<NodeHealth> health = new ArrayList<>();
         verdicts.forEach((node, status) ->
                 health.add(new NodeHealth(node, status, Optional.of(status), 0, now, "test", new Revision(1))));

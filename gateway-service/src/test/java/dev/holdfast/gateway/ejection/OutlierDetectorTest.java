@@ -13,7 +13,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
@@ -291,7 +291,7 @@ class OutlierDetectorTest {
 
     @Test
     void resetsStateWhenNodeServesAgain() {
-        ClusterSettings settings = TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT);
+        HttpClusterSpec settings = TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT);
         RoutingTable serving = table(settings, AdminState.ENABLED);
         RoutingTable draining = RoutingTable.of(state(settings, AdminState.DRAINING), serving);
         RoutingTable reenabled = RoutingTable.of(state(settings, AdminState.ENABLED), draining);
@@ -307,11 +307,11 @@ class OutlierDetectorTest {
         assertThat(fail(cluster, N0, 1)).isTrue();
     }
 
-    private static RoutingTable table(ClusterSettings settings, AdminState first) {
+    private static RoutingTable table(HttpClusterSpec settings, AdminState first) {
         return RoutingTable.of(state(settings, first), RoutingTable.EMPTY);
     }
 
-    private static RoutingState state(ClusterSettings settings, AdminState first) {
+    private static RoutingState state(HttpClusterSpec settings, AdminState first) {
         List<Node> nodes = IntStream.range(0, 4)
                 .mapToObj(i -> TestClusters.node("n" + i, "a", 1, i == 0 ? first : AdminState.ENABLED))
                 .toList();

@@ -13,7 +13,7 @@ import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
@@ -97,7 +97,7 @@ class GlobalGatewayStateMapperTest {
     @ParameterizedTest
     @CsvSource({"HTTP1, HTTP1", "HTTPS, HTTP1", "H2C, H2C"})
     void connectsToRegionalGatewaysWithoutTls(NodeProtocol toNodes, NodeProtocol toGateways) {
-        ClusterSettings declared = shopSettings().toBuilder().protocol(toNodes).build();
+        HttpClusterSpec declared = shopSettings().with().protocol(toNodes).build();
         assertThat(throughGateways(declared).protocol()).isEqualTo(toGateways);
     }
 
@@ -108,7 +108,7 @@ class GlobalGatewayStateMapperTest {
     }
 
     /** Returns the settings of the shop cluster as seen by a global gateway. */
-    private static HttpRouting throughGateways(ClusterSettings shop) {
+    private static HttpRouting throughGateways(HttpClusterSpec shop) {
         RoutingState state =
                 GlobalGatewayStateMapper.substituteRegionalGateways(state(shop, Set.of(), List.of()), GATEWAYS);
         return (HttpRouting) Objects.requireNonNull(state.clusters().get(SHOP)).routing();
@@ -153,7 +153,7 @@ class GlobalGatewayStateMapperTest {
         return state(shopSettings(), down, off);
     }
 
-    private static RoutingState state(ClusterSettings shop, Set<String> down, List<String> off) {
+    private static RoutingState state(HttpClusterSpec shop, Set<String> down, List<String> off) {
         Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
         clusters.put(GATEWAYS, members(GATEWAYS, gatewaySettings(), ALL_GATEWAYS, down));
         clusters.put(SHOP, members(SHOP, shop, SHOP_NODES, down));
@@ -166,7 +166,7 @@ class GlobalGatewayStateMapperTest {
     }
 
     private static ClusterState.ClusterSnapshot members(
-            ClusterId id, ClusterSettings settings, List<String> names, Set<String> down) {
+            ClusterId id, HttpClusterSpec settings, List<String> names, Set<String> down) {
         List<Node> nodes = names.stream()
                 .map(name -> StoreFixtures.node(name, id.value(), name.substring(0, 2), "a")
                         .withSynchronizedIn(Optional.of(0L)))
@@ -179,7 +179,7 @@ class GlobalGatewayStateMapperTest {
                 new Cluster(id, settings, new Revision(1)), nodes, health, Optional.empty());
     }
 
-    private static ClusterSettings gatewaySettings() {
+    private static HttpClusterSpec gatewaySettings() {
         StickyCookie cookie = new StickyCookie("region", Optional.empty(), StickyCookie.Scope.REGION);
         return TestClusters.settings(
                 new Balancing(
@@ -193,13 +193,13 @@ class GlobalGatewayStateMapperTest {
                 new Route("gateways.example", "/"));
     }
 
-    private static ClusterSettings shopSettings() {
+    private static HttpClusterSpec shopSettings() {
         RateLimit limit = new RateLimit(1, Duration.ofSeconds(1), 1, Optional.empty());
         return TestClusters.settings(
                         Balancing.DEFAULT,
                         Ejection.DEFAULT,
                         new Route("shop.example", "/", Map.of("version", "v2"), Priority.HIGH, Optional.of(limit)))
-                .toBuilder()
+                .with()
                 .retries(new Retries(3, Optional.of(Duration.ofSeconds(2)), true, Duration.ofSeconds(30), 20, 3))
                 .build();
     }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -25,9 +25,11 @@ import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.Route;
@@ -160,7 +162,7 @@ class RoutingTableTest {
                         Revision.NONE,
                         degraded.contains(node.id().value())))
                 .toList();
-        ClusterSettings settings = TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT);
+        HttpClusterSpec settings = TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT);
         return TestClusters.routed(TestClusters.members(settings, nodes, health)).serving().stream()
                 .map(Target::weight)
                 .toList();
@@ -232,10 +234,7 @@ class RoutingTableTest {
         List<Node> nodes = List.of(
                 TestClusters.in("eu", TestClusters.node("n0", "a", 1, AdminState.ENABLED)),
                 TestClusters.in("eu", TestClusters.node("n1", "a", 1, AdminState.ENABLED)));
-        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
-                .redundancy(Redundancy.ACTIVE_PASSIVE)
-                .postgresql(Optional.of(PostgresSettings.DEFAULT))
-                .build();
+        PostgresClusterSpec settings = PostgresClusterSpec.DEFAULT;
         ClusterId id = new ClusterId("c");
         PrimaryRecord record = PrimaryRecord.initial(new NodeId("n0"), 1, SyncQuorum.NONE, Instant.EPOCH);
         ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
@@ -263,9 +262,9 @@ class RoutingTableTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void routesToSpareOnlyWhileActive(boolean byWebhook) {
-        ClusterSettings plain = TestClusters.withSpares();
-        ClusterSettings settings = byWebhook
-                ? plain.toBuilder().webhook(TestClusters.service().webhook()).build()
+        HttpClusterSpec plain = TestClusters.withSpares();
+        RoutedClusterSpec settings = byWebhook
+                ? StoreFixtures.withWebhook(plain, TestClusters.service().webhook())
                 : plain;
         assertThat(servingWith(settings, Optional.empty())).containsExactly("n0");
         ClusterId cluster = new ClusterId("c");
@@ -285,7 +284,7 @@ class RoutingTableTest {
                 .containsExactly("n0", "n1");
     }
 
-    private static List<String> servingWith(ClusterSettings settings, Optional<ClusterSpares> spares) {
+    private static List<String> servingWith(ClusterSpec settings, Optional<ClusterSpares> spares) {
         List<Node> nodes = List.of(
                 TestClusters.node("n0", "a", 1, AdminState.ENABLED),
                 TestClusters.spare("n1"),

@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.routing;
 
 import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
@@ -14,10 +15,12 @@ import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.SpareSettings;
+import dev.holdfast.model.topology.WebhookClusterSpec;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.Route;
@@ -35,8 +38,9 @@ public final class TestClusters {
 
     private TestClusters() {}
 
-    public static ClusterSettings settings(Balancing balancing, Ejection ejection, Route... routes) {
-        return ClusterSettings.DEFAULT.toBuilder()
+    public static HttpClusterSpec settings(Balancing balancing, Ejection ejection, Route... routes) {
+        return HttpClusterSpec.DEFAULT
+                .with()
                 .routes(List.of(routes))
                 .balancing(balancing)
                 .ejection(ejection)
@@ -45,11 +49,11 @@ public final class TestClusters {
     }
 
     /** Returns the settings of an active-passive cluster that is managed by webhooks. */
-    public static ClusterSettings service() {
-        ClusterSettings plain = settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/"));
-        return plain.toBuilder()
-                .redundancy(Redundancy.ACTIVE_PASSIVE)
-                .webhook(Optional.of(new WebhookSettings(
+    public static WebhookClusterSpec service() {
+        HttpClusterSpec plain = settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/"));
+        return StoreFixtures.withWebhook(
+                plain,
+                new WebhookSettings(
                         Optional.of("http://hooks/fence"),
                         "http://hooks/promote",
                         Optional.empty(),
@@ -59,13 +63,12 @@ public final class TestClusters {
                         Optional.empty(),
                         FailoverPolicy.Timing.DEFAULT,
                         FailoverPolicy.Flapping.DEFAULT,
-                        List.of())))
-                .build();
+                        List.of()));
     }
 
-    public static ClusterSettings withSpares() {
-        ClusterSettings plain = settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/"));
-        return plain.toBuilder().redundancy(Redundancy.N_PLUS_ONE).build();
+    public static HttpClusterSpec withSpares() {
+        HttpClusterSpec plain = settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/"));
+        return plain.withSpares(Optional.of(SpareSettings.DEFAULT));
     }
 
     public static Node spare(String id) {
@@ -135,7 +138,7 @@ public final class TestClusters {
     }
 
     public static ClusterState.ClusterSnapshot members(
-            ClusterSettings settings, List<Node> nodes, List<NodeHealth> health) {
+            ClusterSpec settings, List<Node> nodes, List<NodeHealth> health) {
         Map<NodeId, NodeHealth> byNode = new HashMap<>();
         health.forEach(verdict -> byNode.put(verdict.node(), verdict));
         return new ClusterState.ClusterSnapshot(
@@ -148,7 +151,7 @@ public final class TestClusters {
     }
 
     /** A cluster of {@code size} enabled nodes {@code n0}, {@code n1}, …, of which the first {@code healthy} are healthy. */
-    public static RoutedCluster cluster(ClusterSettings settings, int size, int healthy) {
+    public static RoutedCluster cluster(ClusterSpec settings, int size, int healthy) {
         List<Node> nodes = IntStream.range(0, size)
                 .mapToObj(i -> node("n" + i, i % 2 == 0 ? "a" : "b", 1, AdminState.ENABLED))
                 .toList();
@@ -174,7 +177,7 @@ public final class TestClusters {
         Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
         routes.forEach((name, clusterRoutes) -> {
             ClusterId id = new ClusterId(name);
-            ClusterSettings settings =
+            HttpClusterSpec settings =
                     settings(Balancing.DEFAULT, Ejection.DEFAULT, clusterRoutes.toArray(Route[]::new));
             clusters.put(
                     id,

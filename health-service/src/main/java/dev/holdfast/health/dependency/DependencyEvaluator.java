@@ -27,7 +27,7 @@ public final class DependencyEvaluator {
     public static Map<ClusterId, DependencyStatus> evaluate(ClusterState state) {
         Map<ClusterId, HealthCheck> dependents = new HashMap<>();
         state.clusters().forEach((id, snapshot) -> {
-            HealthCheck check = snapshot.cluster().settings().check();
+            HealthCheck check = snapshot.cluster().spec().check();
             if (!check.dependsOn().isEmpty()) {
                 dependents.put(id, check);
             }
@@ -61,7 +61,7 @@ public final class DependencyEvaluator {
                 .flatMap(dependency -> {
                     DependencyStatus status = DependencyStatus.withGracePeriod(
                             known.getOrDefault(dependency.cluster().id(), Duration.ZERO));
-                    HealthCheck check = dependency.cluster().settings().check();
+                    HealthCheck check = dependency.cluster().spec().check();
                     return check.regionalVariants().flatMap(variant -> status.detectionTime(variant).stream());
                 })
                 .max(Comparator.naturalOrder())

@@ -20,7 +20,7 @@ final class NodeLookup {
 
     static HealthCheck healthCheck(StateView view, Node node) {
         return view.cluster(node.cluster())
-                .map(Cluster::settings)
+                .map(Cluster::spec)
                 .orElseThrow(() -> new IllegalStateException("node " + node.id() + " has no cluster"))
                 .check()
                 .forRegion(node.region());

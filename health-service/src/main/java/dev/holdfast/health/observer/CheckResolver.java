@@ -34,7 +34,7 @@ final class CheckResolver {
         Map<ClusterId, String> failed = new HashMap<>();
         state.clusters().forEach((id, snapshot) -> {
             try {
-                HealthCheck declared = snapshot.cluster().settings().check();
+                HealthCheck declared = snapshot.cluster().spec().check();
                 checks.put(id, SecretFields.map(declared, this::resolve));
             } catch (SecretFileException e) {
                 String error = String.valueOf(e.getMessage());

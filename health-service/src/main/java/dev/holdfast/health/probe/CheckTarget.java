@@ -10,6 +10,7 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.NodeTls;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,7 +30,10 @@ public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, Heal
                 cluster.id(),
                 node.address(),
                 check.forRegion(node.region()),
-                cluster.settings().tls().orElse(NodeTls.DEFAULT));
+                cluster.spec()
+                        .as(RoutedClusterSpec.class)
+                        .flatMap(RoutedClusterSpec::tls)
+                        .orElse(NodeTls.DEFAULT));
     }
 
     /** Returns the node's host with the check's port, which defaults to the node's port. */

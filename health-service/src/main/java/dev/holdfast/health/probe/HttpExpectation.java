@@ -25,8 +25,8 @@ final class HttpExpectation {
 
     HttpExpectation(HealthCheck check) {
         http = check.http().orElse(HttpCheck.DEFAULT);
-        requestSuffix = " from " + http.method() + " " + check.path();
-        statuses = parseStatuses(check.expectedStatus());
+        requestSuffix = " from " + http.method() + " " + check.requestPath();
+        statuses = parseStatuses(check.expectedStatus().orElseThrow());
         pattern = http.expectedPattern().map(Pattern::compile);
     }
 

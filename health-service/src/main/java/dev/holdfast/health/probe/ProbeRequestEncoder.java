@@ -39,7 +39,7 @@ final class ProbeRequestEncoder {
 
     /** Strips the fragment, which is not sent to servers. */
     private static String requestPath(HealthCheck check) {
-        int fragment = check.path().indexOf('#');
-        return fragment < 0 ? check.path() : check.path().substring(0, fragment);
+        int fragment = check.requestPath().indexOf('#');
+        return fragment < 0 ? check.requestPath() : check.requestPath().substring(0, fragment);
     }
 }

@@ -184,8 +184,8 @@ final class SqlProbe implements ProtocolProbe {
                 "options",
                 "-c default_transaction_read_only=on -c statement_timeout="
                         + declared.timeout().toMillis());
-        login.setProperty("sslmode", check.tls() ? (declared.tlsVerify() ? "verify-full" : "require") : "prefer");
-        if (check.tls() && declared.tlsVerify()) {
+        login.setProperty("sslmode", check.tls() ? (declared.verifiesTls() ? "verify-full" : "require") : "prefer");
+        if (check.tls() && declared.verifiesTls()) {
             // Use the same trust store as the other checks.
             login.setProperty("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
         }

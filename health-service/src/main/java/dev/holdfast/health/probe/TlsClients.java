@@ -71,7 +71,7 @@ final class TlsClients<C> {
     C forTarget(CheckTarget target) {
         HealthCheck check = target.check();
         NodeTls existing = target.tls();
-        boolean verify = check.tlsVerify();
+        boolean verify = check.verifiesTls();
         if (check.serverName().isEmpty() && existing.equals(NodeTls.DEFAULT)) {
             return verify ? verifying : unverifying;
         }

@@ -7,6 +7,7 @@ import dev.holdfast.health.alert.decision.Alert;
 import dev.holdfast.health.alert.decision.AlertRule;
 import dev.holdfast.health.alert.decision.Silence;
 import dev.holdfast.health.alert.state.AlertResources;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Severity;
 import dev.holdfast.model.alert.Signal;
@@ -20,7 +21,7 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.snapshot.ControlPlaneSnapshot;
@@ -248,10 +249,10 @@ class AlertEvaluationTest {
                 .toList()));
     }
 
-    private void changeShop(UnaryOperator<ClusterSettings> update) {
+    private void changeShop(UnaryOperator<HttpClusterSpec> update) {
         world.change(change -> {
             Cluster before = change.cluster(new ClusterId("shop")).orElseThrow();
-            return change.put(new Cluster(before.id(), update.apply(before.settings()), before.version()));
+            return change.put(new Cluster(before.id(), update.apply(StoreFixtures.httpSpec(before)), before.version()));
         });
     }
 

@@ -17,7 +17,7 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
@@ -104,7 +104,7 @@ final class AlertFixture implements ReplicaReports {
                     .distinct()
                     .filter(region -> change.region(new RegionId(region)).isEmpty())
                     .forEach(region -> change.put(StoreFixtures.region(region, ZONE.value())));
-            change.put(new Cluster(new ClusterId(cluster), ClusterSettings.DEFAULT, Revision.NONE));
+            change.put(new Cluster(new ClusterId(cluster), HttpClusterSpec.DEFAULT, Revision.NONE));
             return change.putNodes(IntStream.range(0, regions.size())
                     .mapToObj(index ->
                             StoreFixtures.node(cluster + "-" + index, cluster, regions.get(index), ZONE.value()))

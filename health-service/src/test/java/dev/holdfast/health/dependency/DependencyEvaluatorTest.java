@@ -8,7 +8,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +55,8 @@ class DependencyEvaluatorTest {
     private static Map<String, Duration> gracePeriods(Map<String, String> checks) {
         Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
         checks.forEach((name, check) -> {
-            ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
+            HttpClusterSpec settings = HttpClusterSpec.DEFAULT
+                    .with()
                     .check(HoldfastJson.jsonMapper().readValue(check.replace('\'', '"'), HealthCheck.class))
                     .build();
             ClusterId id = new ClusterId(name);

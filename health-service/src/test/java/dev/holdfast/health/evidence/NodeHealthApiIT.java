@@ -28,8 +28,8 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.authentication.TokenDirectory;
@@ -110,7 +110,7 @@ class NodeHealthApiIT {
                     .about(REGION)
                     .about(cluster));
             change.put(new Cluster(
-                    cluster, ClusterSettings.DEFAULT.toBuilder().check(check).build(), Revision.NONE));
+                    cluster, HttpClusterSpec.DEFAULT.with().check(check).build(), Revision.NONE));
             return change.put(new Node(
                     new NodeId(name + "-1"),
                     cluster,

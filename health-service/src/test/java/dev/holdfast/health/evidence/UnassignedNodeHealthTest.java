@@ -14,7 +14,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ class UnassignedNodeHealthTest {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(SHOP));
             change.put(StoreFixtures.region("eu", "a"));
             change.put(new Cluster(
-                    SHOP, ClusterSettings.DEFAULT.toBuilder().check(check).build(), Revision.NONE));
+                    SHOP, HttpClusterSpec.DEFAULT.with().check(check).build(), Revision.NONE));
             return change.put(StoreFixtures.node(NODE.value(), SHOP.value(), "eu", "a"));
         });
     }

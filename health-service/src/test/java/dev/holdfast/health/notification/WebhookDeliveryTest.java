@@ -18,7 +18,7 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -274,7 +274,7 @@ class WebhookDeliveryTest {
             List.of("eu", "us")
                     .forEach(region -> change.put(new Region(
                             new RegionId(region), region, List.of(new ZoneId("a")), Map.of(), Revision.NONE)));
-            change.put(new Cluster(shop, ClusterSettings.DEFAULT, Revision.NONE));
+            change.put(new Cluster(shop, HttpClusterSpec.DEFAULT, Revision.NONE));
             change.putNodes(List.of(
                     StoreFixtures.node("eu-1", "shop", "eu", "a"), StoreFixtures.node("us-1", "shop", "us", "a")));
             return declared;

@@ -683,10 +683,10 @@ class ObserverSimulationTest {
         HealthCheck defaults = HealthCheck.DEFAULT;
         return new HealthCheck(
                 defaults.type(),
-                defaults.path(),
-                defaults.expectedStatus(),
+                defaults.requestPath(),
+                defaults.expectedStatus().orElseThrow(),
                 defaults.port(),
-                defaults.tlsVerify(),
+                defaults.verifiesTls(),
                 interval,
                 Optional.empty(),
                 timeout,

@@ -23,8 +23,8 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.secret.SecretFiles;
@@ -244,8 +244,8 @@ final class SimulatedWorld {
                 Revision.NONE);
     }
 
-    static ClusterSettings settings(HealthCheck check) {
-        return ClusterSettings.DEFAULT.toBuilder().check(check).build();
+    static HttpClusterSpec settings(HealthCheck check) {
+        return HttpClusterSpec.DEFAULT.with().check(check).build();
     }
 
     /** Sends the current topology to every observer. */

@@ -8,7 +8,7 @@ import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class CheckTargetTest {
         assertThat(far.checkAddress().port()).isEqualTo(9191);
         assertThat(far.check().interval()).isEqualTo(Duration.ofSeconds(5));
         assertThat(far.check().timeout()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(far.check().path()).isEqualTo("/health");
+        assertThat(far.check().requestPath()).isEqualTo("/health");
         assertThat(far.check().fall()).isEqualTo(2);
         assertThat(target("near").check()).isEqualTo(CHECK);
     }
@@ -32,7 +32,7 @@ class CheckTargetTest {
     private static CheckTarget target(String region) {
         Cluster cluster = new Cluster(
                 new ClusterId("shop"),
-                ClusterSettings.DEFAULT.toBuilder().check(CHECK).build(),
+                HttpClusterSpec.DEFAULT.with().check(CHECK).build(),
                 Revision.NONE);
         return CheckTarget.of(cluster, CHECK, StoreFixtures.node("node-1", "shop", region, "a"));
     }

@@ -307,10 +307,10 @@ class ProbeSchedulerTest {
         HealthCheck defaults = HealthCheck.DEFAULT;
         return new HealthCheck(
                 defaults.type(),
-                defaults.path(),
-                defaults.expectedStatus(),
+                defaults.requestPath(),
+                defaults.expectedStatus().orElseThrow(),
                 defaults.port(),
-                defaults.tlsVerify(),
+                defaults.verifiesTls(),
                 defaults.interval(),
                 defaults.fastInterval(),
                 timeout,

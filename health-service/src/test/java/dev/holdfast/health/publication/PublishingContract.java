@@ -29,8 +29,8 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.NodeTls;
@@ -270,7 +270,7 @@ abstract class PublishingContract {
     private void declare() {
         RegionId region = new RegionId("local");
         ZoneId zone = new ZoneId("a");
-        ClusterSettings settings = ClusterSettings.DEFAULT;
+        HttpClusterSpec settings = HttpClusterSpec.DEFAULT;
         store().change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
                     .about(region)

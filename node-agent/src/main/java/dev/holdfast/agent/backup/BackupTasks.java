@@ -314,7 +314,7 @@ final class BackupTasks implements JobRunner {
                             .systemIdentifier()
                             .isPresent()) {
                 throw new PostgresException("The " + location + " is in use for the data that would be replaced."
-                        + " Remove postgresql.backup, restore, and then declare it with a new location");
+                        + " Remove backup, restore, and then declare it with a new location");
             }
         }
     }

@@ -40,7 +40,7 @@ record RestoreSource(
             BackupLocation declared, Optional<ClusterHistory> history, RecoveryTarget target, Lister lister)
             throws PostgresException, InterruptedException {
         if (declared.select(target.repository()).isEmpty()) {
-            throw new PostgresException("postgresql.backup.secondRepository is not declared");
+            throw new PostgresException("backup.secondRepository is not declared");
         }
         Map<RepositoryName, BackupCatalog> catalogs = new EnumMap<>(RepositoryName.class);
         List<String> errors = new ArrayList<>();

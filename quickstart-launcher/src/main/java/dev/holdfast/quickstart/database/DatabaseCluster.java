@@ -113,12 +113,11 @@ public final class DatabaseCluster {
     }
 
     private JsonNode declaration() {
-        ObjectNode cluster = JSON.createObjectNode();
-        ObjectNode postgresql = cluster.putObject("postgresql");
-        putListeners(postgresql.putObject("listeners"));
+        ObjectNode cluster = JSON.createObjectNode().put("type", "POSTGRESQL");
+        putListeners(cluster.putObject("listeners"));
         // Each timeout pads a 16 MB segment on all three nodes. A restore archives the current segment itself.
-        postgresql.putObject("parameters").put("archive_timeout", "15min");
-        ObjectNode backup = postgresql.putObject("backup");
+        cluster.putObject("parameters").put("archive_timeout", "15min");
+        ObjectNode backup = cluster.putObject("backup");
         // The quickstart needs only a JDK.
         backup.put("engine", "BUILT_IN");
         backup.putObject("repository").put("directory", backups.toString());
@@ -144,13 +143,13 @@ public final class DatabaseCluster {
     }
 
     private void updateAddresses(ObjectNode declaration) {
-        if (declaration.path("postgresql").path("listeners") instanceof ObjectNode listeners) {
+        if (declaration.path("listeners") instanceof ObjectNode listeners) {
             putListeners(listeners);
         }
-        if (declaration.at("/postgresql/backup/repository") instanceof ObjectNode repository
+        if (declaration.at("/backup/repository") instanceof ObjectNode repository
                 && repository.path("directory").asString("").endsWith("/" + BACKUP_DIRECTORY)) {
             repository.put("directory", backups.toString());
-            declaration.withObject("/postgresql/backup").put("engine", "BUILT_IN");
+            declaration.withObject("/backup").put("engine", "BUILT_IN");
         }
         for (JsonNode node : declaration.path("nodes")) {
             int number = DatabaseNodes.names().indexOf(node.path("id").asString()) + 1;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Validates the backup settings of a PostgreSQL cluster. */
 public final class BackupValidator {
 
-    private static final String FIELD = "postgresql.backup.";
+    private static final String FIELD = "backup.";
     private static final int MIN_KEY_LENGTH = 16;
 
     private BackupValidator() {}
@@ -29,8 +29,8 @@ public final class BackupValidator {
         for (String name : List.of("archive_mode", "archive_command", "archive_library")) {
             violations.addIf(
                     parameters.containsKey(name),
-                    "postgresql.parameters." + name,
-                    "is set by Holdfast in a cluster with postgresql.backup; remove it");
+                    "parameters." + name,
+                    "is set by Holdfast in a cluster with backup; remove it");
         }
         backup.repositories().forEach((name, repository) -> {
             checkRepository(FIELD + name.field(), repository, violations);
@@ -73,7 +73,7 @@ public final class BackupValidator {
     public static void checkUnshared(BackupLocation declared, List<Cluster> clusters, Violations violations) {
         List<BackupLocation> others = clusters.stream()
                 .filter(cluster -> !cluster.id().equals(declared.cluster()))
-                .flatMap(cluster -> cluster.settings().backup().stream()
+                .flatMap(cluster -> cluster.spec().backup().stream()
                         .flatMap(settings -> new BackupLocation(cluster.id(), settings).all().stream()))
                 .toList();
         declared.all().stream()
@@ -176,7 +176,7 @@ public final class BackupValidator {
                                     || (key.isPresent() && !sameValue.test(previous.get(), key.get()))),
                     FIELD + name.field() + ".encryptionKey",
                     "cannot be changed, because the existing backups need it. Declare another location for the new key;"
-                            + " to correct a wrong key, remove postgresql.backup and declare it again");
+                            + " to correct a wrong key, remove backup and declare it again");
         });
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.BalancingPolicy;
 import dev.holdfast.model.traffic.RegionPolicy;
@@ -17,7 +17,7 @@ public final class BalancingValidator {
 
     private BalancingValidator() {}
 
-    static void check(ClusterDeclaration declared, ExistingResources existing, Violations violations) {
+    static void check(RoutedClusterSpec declared, ExistingResources existing, Violations violations) {
         Balancing balancing = declared.balancing();
         if (balancing.policy() == BalancingPolicy.CONSISTENT_HASH) {
             checkConsistentHashConflicts(balancing, violations);
@@ -27,20 +27,22 @@ public final class BalancingValidator {
                     "applies only to the CONSISTENT_HASH policy; set that policy or remove this field");
         }
         balancing.regions().ifPresent(regions -> checkRegions(regions, existing, violations));
-        boolean hasPrimary = declared.failoverPolicy().isPresent();
-        checkRoutes(declared.routes(), hasPrimary, violations);
+        checkRoutes(declared.routes(), declared.hasPrimary(), violations);
+    }
+
+    static void checkTiers(ClusterSpec declared, Violations violations) {
         List<NodeSpec> nodes = declared.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             NodeSpec node = nodes.get(i);
             if (node != null) {
-                checkTier("nodes[" + i + "].", node, hasPrimary, violations);
+                checkTier("nodes[" + i + "].", node, declared.hasPrimary(), violations);
             }
         }
     }
 
     /** Validates a standalone node declaration against the settings of its cluster. */
-    public static void check(NodeSpec node, ClusterSettings cluster, Violations violations) {
-        checkTier("", node, cluster.failoverPolicy().isPresent(), violations);
+    public static void check(NodeSpec node, ClusterSpec cluster, Violations violations) {
+        checkTier("", node, cluster.hasPrimary(), violations);
     }
 
     private static void checkConsistentHashConflicts(Balancing balancing, Violations violations) {

@@ -1,13 +1,12 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +27,8 @@ import java.util.function.UnaryOperator;
  * @param removed nodes that are no longer declared
  */
 public record ClusterChangePlan(
-        Optional<ClusterSettings> before,
-        ClusterSettings settings,
+        Optional<ClusterSpec> before,
+        ClusterSpec settings,
         List<Node> added,
         List<NodeChange> changed,
         List<Node> assumedSynchronized,
@@ -53,10 +52,10 @@ public record ClusterChangePlan(
 
     /** Plans a validated declaration. {@code dynamicNodes} are retained although the declaration omits them. */
     public static ClusterChangePlan of(
-            ClusterId id, ClusterDeclaration declared, Optional<ClusterSnapshot> existing, Set<NodeId> dynamicNodes) {
+            ClusterId id, ClusterSpec declared, Optional<ClusterSnapshot> existing, Set<NodeId> dynamicNodes) {
         boolean hookIsNew = declared.synchronization().isPresent()
                 && existing.filter(before ->
-                                before.cluster().settings().synchronization().isEmpty())
+                                before.cluster().spec().synchronization().isEmpty())
                         .isPresent();
         UnaryOperator<Node> applyNewHook = hookIsNew
                 ? node -> NodeMapper.withNewSynchronizationHook(
@@ -87,8 +86,8 @@ public record ClusterChangePlan(
             }
         }
         return new ClusterChangePlan(
-                existing.map(snapshot -> snapshot.cluster().settings()),
-                declared.toSettings(),
+                existing.map(snapshot -> snapshot.cluster().spec()),
+                declared.withIdAndNodes(Optional.empty(), List.of()),
                 added,
                 changed,
                 assumedSynchronized,

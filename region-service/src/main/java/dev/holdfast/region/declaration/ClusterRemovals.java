@@ -8,12 +8,12 @@ import dev.holdfast.model.backup.BackupSettings;
 import dev.holdfast.model.backup.PgBackRestOptions;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.policy.Listeners;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.traffic.Route;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,13 +73,13 @@ public final class ClusterRemovals {
                     ProblemCode.LAST_HEALTHY_NODE, "nodes", "removes all nodes " + nodeNames(before.nodes())));
         }
         if (!inService.isEmpty() || before.primary().isPresent()) {
-            findRemovedEntryPoints(before.cluster().settings(), plan.settings())
+            findRemovedEntryPoints(before.cluster().spec(), plan.settings())
                     .forEach((field, effect) -> outages.add(new Outage(ProblemCode.LAST_ROUTE, field, effect)));
         }
         return outages;
     }
 
-    private static Map<String, String> findRemovedEntryPoints(ClusterSettings before, ClusterSettings after) {
+    private static Map<String, String> findRemovedEntryPoints(ClusterSpec before, ClusterSpec after) {
         Map<String, String> removed = new LinkedHashMap<>();
         if (!before.routes().isEmpty() && after.routes().isEmpty()) {
             removed.put("routes", "removes all routes " + routeNames(before));
@@ -94,15 +94,15 @@ public final class ClusterRemovals {
     }
 
     /** Describes the listeners and published names by their field. */
-    private static Map<String, String> endpoints(ClusterSettings settings) {
+    private static Map<String, String> endpoints(ClusterSpec settings) {
         Map<String, String> endpoints = new LinkedHashMap<>();
-        Optional<Listeners> listeners = settings.postgresql().map(PostgresSettings::listeners);
+        Optional<Listeners> listeners = settings.as(PostgresClusterSpec.class).map(PostgresClusterSpec::listeners);
         listeners
                 .flatMap(Listeners::readWrite)
-                .ifPresent(port -> endpoints.put("postgresql.listeners.readWrite", "the listener on port " + port));
+                .ifPresent(port -> endpoints.put("listeners.readWrite", "the listener on port " + port));
         listeners
                 .flatMap(Listeners::readOnly)
-                .ifPresent(port -> endpoints.put("postgresql.listeners.readOnly", "the listener on port " + port));
+                .ifPresent(port -> endpoints.put("listeners.readOnly", "the listener on port " + port));
         settings.publish()
                 .flatMap(Publication::dns)
                 .ifPresent(dns -> endpoints.put("publish.dns", "the DNS records " + names(dns.names())));
@@ -117,14 +117,14 @@ public final class ClusterRemovals {
      * Returns the effects of new settings on the backups of a database, which the previous declaration cannot undo.
      * None if the cluster has no database yet.
      */
-    public static List<String> backupLosses(ClusterSnapshot before, ClusterSettings after) {
-        Optional<BackupSettings> current = before.cluster().settings().backup();
+    public static List<String> backupLosses(ClusterSnapshot before, ClusterSpec after) {
+        Optional<BackupSettings> current = before.cluster().spec().backup();
         if (current.isEmpty() || before.primary().isEmpty()) {
             return List.of();
         }
         List<String> kept = repositories(after).map(BackupRepository::location).toList();
         List<String> effects = new ArrayList<>();
-        repositories(before.cluster().settings())
+        repositories(before.cluster().spec())
                 .filter(repository -> !kept.contains(repository.location()))
                 .forEach(repository -> effects.add(describeRemoval(repository)));
         ClusterId id = before.cluster().id();
@@ -136,10 +136,9 @@ public final class ClusterRemovals {
         after.backup()
                 .map(BackupSettings::retention)
                 .filter(retention -> canKeepLess(current.get(), retention))
-                .ifPresent(retention -> effects.add((retention.explicit()
-                                ? "changes postgresql.backup.retention"
-                                : "resets postgresql.backup.retention to its default")
-                        + ", which can delete backups that are kept now"));
+                .ifPresent(retention -> effects.add(
+                        (retention.explicit() ? "changes backup.retention" : "resets backup.retention to its default")
+                                + ", which can delete backups that are kept now"));
         return effects;
     }
 
@@ -169,7 +168,7 @@ public final class ClusterRemovals {
         if (cluster.primary().isEmpty() && cluster.nodes().stream().noneMatch(ClusterRemovals::hasJoined)) {
             return List.of();
         }
-        ClusterSettings settings = cluster.cluster().settings();
+        ClusterSpec settings = cluster.cluster().spec();
         List<String> effects = new ArrayList<>();
         cluster.primary()
                 .ifPresent(primary -> effects.add("ends failover for the primary "
@@ -183,7 +182,7 @@ public final class ClusterRemovals {
         return effects;
     }
 
-    private static Stream<BackupRepository> repositories(ClusterSettings settings) {
+    private static Stream<BackupRepository> repositories(ClusterSpec settings) {
         return settings.backup().stream().flatMap(backup -> backup.repositories().values().stream());
     }
 
@@ -205,7 +204,7 @@ public final class ClusterRemovals {
         return names(nodes.stream().map(Node::id).toList());
     }
 
-    private static String routeNames(ClusterSettings settings) {
+    private static String routeNames(ClusterSpec settings) {
         return names(settings.routes().stream().map(Route::name).toList());
     }
 

@@ -1,7 +1,11 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.HttpClusterSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
+import dev.holdfast.model.topology.RoutedClusterSpec;
+import dev.holdfast.model.topology.WebhookClusterSpec;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -19,17 +23,33 @@ public final class ClusterValidator {
      * Checks the rules and settings of each route. This compiles their patterns and needs no stored state, so call it
      * outside the transaction.
      */
-    public static void checkRouteSettings(ClusterDeclaration declared, Violations violations) {
-        RouteValidator.checkSettings(declared, violations);
+    public static void checkRouteSettings(ClusterSpec declared, Violations violations) {
+        declared.as(RoutedClusterSpec.class).ifPresent(routed -> RouteValidator.checkSettings(routed, violations));
     }
 
     /** Checks everything except {@link #checkRouteSettings}. */
-    public static void check(
-            ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
+    public static void check(ClusterId id, ClusterSpec declared, ExistingResources existing, Violations violations) {
         violations.checkId(declared.id(), id);
-        RouteValidator.check(id, declared, existing, violations);
         HealthCheckValidator.check(declared.check(), existing, violations);
         DependencyValidator.check(id, declared, existing, violations);
+        NodeValidator.checkAll(id, declared.nodes(), existing, violations);
+        BalancingValidator.checkTiers(declared, violations);
+        PostgresValidator.checkAgents(declared, violations);
+        PublicationValidator.check(id, declared, existing, violations);
+        SpareValidator.check(declared, existing, violations);
+        switch (declared) {
+            case PostgresClusterSpec postgres -> PostgresValidator.check(id, postgres, existing, violations);
+            case HttpClusterSpec http -> checkRouted(id, http, existing, violations);
+            case WebhookClusterSpec webhook -> {
+                checkRouted(id, webhook, existing, violations);
+                WebhookValidator.check(webhook, existing, violations);
+            }
+        }
+    }
+
+    private static void checkRouted(
+            ClusterId id, RoutedClusterSpec declared, ExistingResources existing, Violations violations) {
+        RouteValidator.check(id, declared, existing, violations);
         BalancingValidator.check(declared, existing, violations);
         LimitValidator.check(declared, violations);
         checkDurations(declared, violations);
@@ -37,17 +57,10 @@ public final class ClusterValidator {
         declared.restart()
                 .ifPresent(hook -> HookValidator.checkUrl(
                         "restart.url", hook.url(), "http://10.0.0.1:9900/restart/{node}", violations));
-        declared.postgresql()
-                .ifPresent(settings -> HookValidator.check("postgresql.failover", settings.failover(), violations));
-        NodeValidator.checkAll(id, declared.nodes(), existing, violations);
-        PostgresValidator.check(id, declared, existing, violations);
-        PublicationValidator.check(id, declared, existing, violations);
-        declared.webhook().ifPresent(webhook -> WebhookValidator.check(declared, webhook, existing, violations));
-        SpareValidator.check(declared, existing, violations);
         TrafficValidator.check(id, declared, existing, violations);
     }
 
-    private static void checkDurations(ClusterDeclaration declared, Violations violations) {
+    private static void checkDurations(RoutedClusterSpec declared, Violations violations) {
         var retries = declared.retries();
         var ejection = declared.ejection();
         Duration limit = retries.requestTimeout();

@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.ClusterSpec;
 import java.util.List;
 
 /** Validates {@code check.dependsOn}: the referenced clusters must exist and must not form a cycle. */
@@ -11,9 +11,9 @@ final class DependencyValidator {
 
     private DependencyValidator() {}
 
-    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
+    static void check(ClusterId id, ClusterSpec declared, ExistingResources existing, Violations violations) {
         List<ClusterId> dependencies = declared.check().dependsOn();
-        if (!dependencies.isEmpty() && declared.failoverPolicy().isPresent()) {
+        if (!dependencies.isEmpty() && declared.hasPrimary()) {
             violations.add(
                     FIELD,
                     "applies only to clusters without a primary, because failover "

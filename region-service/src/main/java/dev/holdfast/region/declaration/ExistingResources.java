@@ -8,8 +8,9 @@ import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterDependencies;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.Route;
 import java.util.HashMap;
@@ -65,12 +66,12 @@ public record ExistingResources(
         Map<ClusterId, List<ClusterId>> dependencies = new HashMap<>();
         for (Cluster cluster : clusters) {
             ClusterId id = cluster.id();
-            ClusterSettings settings = cluster.settings();
+            ClusterSpec settings = cluster.spec();
             settings.routes().forEach(route -> route.matchKey().ifPresent(key -> routes.put(key, id)));
             settings.publish().ifPresent(publish -> publishedNames(publish).forEach(name -> published.put(name, id)));
             dependencies.put(id, settings.check().dependsOn());
-            if (settings.postgresql().isPresent()) {
-                settings.postgresql().get().listeners().ports().forEach(port -> listeners.put(port, id));
+            if (settings instanceof PostgresClusterSpec postgres) {
+                postgres.listeners().ports().forEach(port -> listeners.put(port, id));
             } else {
                 httpClusters.add(id);
             }

@@ -1,6 +1,5 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.NodeId;
@@ -12,6 +11,8 @@ import dev.holdfast.model.policy.FailoverPolicy.FailureDomain;
 import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
 import dev.holdfast.model.policy.Site;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailureDomainValidator {
 
-    private static final String FIELD = "postgresql.failover.failureDomain";
+    private static final String FIELD = "failover.failureDomain";
 
     private record Placement(RegionId region, ZoneId zone, boolean nofailover) {
 
@@ -84,8 +85,8 @@ final class FailureDomainValidator {
                 .map(node -> new Placement(
                         node.region(), node.zone(), node.failover().nofailover()));
         return cluster.cluster()
-                .settings()
-                .postgresql()
+                .spec()
+                .as(PostgresClusterSpec.class)
                 .flatMap(settings -> obstacle(
                         settings.failover(),
                         Stream.concat(others, replacement.stream()).toList()));
@@ -114,11 +115,11 @@ final class FailureDomainValidator {
         if (outside.size() < policy.synchronousStandbys()) {
             return Optional.of("a primary in " + site + " needs " + policy.synchronousStandbys()
                     + " synchronous standbys elsewhere (got " + outside.size()
-                    + "); add nodes elsewhere, reduce postgresql.failover.synchronousStandbys");
+                    + "); add nodes elsewhere, reduce failover.synchronousStandbys");
         }
         if (outside.size() == 1 && policy.onStandbyLoss() == OnStandbyLoss.WAIT) {
             return Optional.of("the loss of " + site + " would leave one node, whose commits would wait for a standby;"
-                    + " add a node elsewhere, set postgresql.failover.onStandbyLoss to DEGRADE");
+                    + " add a node elsewhere, set failover.onStandbyLoss to DEGRADE");
         }
         return Optional.empty();
     }

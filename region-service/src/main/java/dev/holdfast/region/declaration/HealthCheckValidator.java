@@ -43,12 +43,12 @@ public final class HealthCheckValidator {
                 checkDurations("check.regions." + region + ".", check.forRegion(region), violations);
             }
         });
-        Matcher range = STATUS_RANGE.matcher(check.expectedStatus());
+        Matcher range = STATUS_RANGE.matcher(check.expectedStatus().orElse(""));
         if (range.results().anyMatch(found -> found.group(1).compareTo(found.group(2)) > 0)) {
             violations.add("check.expectedStatus", "each range must list the lower status first, such as 200-299");
         }
         if (check.type().isHttp()) {
-            ClusterValidator.checkPath("check.path", check.path(), violations);
+            ClusterValidator.checkPath("check.path", check.requestPath(), violations);
         }
         checkTypeSpecificFields(check, violations);
         check.http().ifPresent(http -> checkHttp(http, violations));
@@ -69,6 +69,15 @@ public final class HealthCheckValidator {
 
     private static void checkTypeSpecificFields(HealthCheck check, Violations violations) {
         CheckType type = check.type();
+        checkApplicable(check.path(), "path", type.isHttp(), "check types HTTP and HTTPS", violations);
+        checkApplicable(
+                check.expectedStatus(), "expectedStatus", type.isHttp(), "check types HTTP and HTTPS", violations);
+        checkApplicable(
+                check.tlsVerify(),
+                "tlsVerify",
+                check.usesTls() || check.postgresql().isPresent(),
+                TLS_CHECK_TYPES + ", and to check.postgresql",
+                violations);
         checkApplicable(check.http(), "http", type.isHttp(), "check types HTTP and HTTPS", violations);
         checkApplicable(check.tcp(), "tcp", type.isSendExpect(), "check types TCP and TLS", violations);
         checkApplicable(check.grpc(), "grpc", type == CheckType.GRPC, "check type GRPC", violations);

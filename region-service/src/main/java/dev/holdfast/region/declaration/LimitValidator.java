@@ -1,6 +1,6 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.Limits;
 import dev.holdfast.model.traffic.Priority;
 import dev.holdfast.model.traffic.RateLimit;
@@ -16,7 +16,7 @@ final class LimitValidator {
 
     private LimitValidator() {}
 
-    static void check(ClusterDeclaration declared, Violations violations) {
+    static void check(RoutedClusterSpec declared, Violations violations) {
         Limits limits = declared.limits();
         limits.clusterRequests()
                 .filter(clusterLimit -> limits.nodeRequests().orElse(0) > clusterLimit)

@@ -1,12 +1,12 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeSpec;
 import java.util.Optional;
 
 /** Converts between nodes and their declarations. */

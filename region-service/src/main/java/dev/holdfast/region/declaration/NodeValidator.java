@@ -1,6 +1,5 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
@@ -8,6 +7,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeSpec;
 import java.net.Inet6Address;
 import java.util.HashMap;
 import java.util.HashSet;

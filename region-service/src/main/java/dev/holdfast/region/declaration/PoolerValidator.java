@@ -2,7 +2,7 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.Pooler;
-import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.traffic.NodeTls;
 import java.util.HashSet;
 import java.util.Set;
@@ -10,16 +10,16 @@ import java.util.Set;
 /** Validates the poolers of a PostgreSQL cluster. */
 public final class PoolerValidator {
 
-    private static final String FIELD = "postgresql.poolers";
+    private static final String FIELD = "poolers";
 
     private PoolerValidator() {}
 
-    static void check(PostgresSettings settings, Violations violations) {
+    static void check(PostgresClusterSpec settings, Violations violations) {
         violations.addIf(
                 !settings.poolers().isEmpty()
                         && settings.listeners().readWrite().isEmpty(),
                 FIELD,
-                "requires postgresql.listeners.readWrite; declare that port and point PgBouncer at it");
+                "requires listeners.readWrite; declare that port and point PgBouncer at it");
         Set<Endpoint> addresses = new HashSet<>();
         for (int i = 0; i < settings.poolers().size(); i++) {
             Pooler pooler = settings.poolers().get(i);

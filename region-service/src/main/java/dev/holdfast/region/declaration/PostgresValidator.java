@@ -1,7 +1,5 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.check.CheckType;
@@ -12,60 +10,34 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.policy.Listeners;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Validates PostgreSQL clusters, and rejects PostgreSQL-only fields in other clusters and their nodes. */
+/** Validates PostgreSQL clusters, and rejects agents on the nodes of other clusters. */
 public final class PostgresValidator {
 
     private PostgresValidator() {}
 
-    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
-        Optional<PostgresSettings> postgresql = declared.postgresql();
-        checkRedundancy(
-                declared.redundancy(),
-                postgresql.isPresent(),
-                declared.webhook().isPresent(),
-                violations);
-        checkAgents(declared.nodes(), postgresql.isPresent(), violations);
-        if (postgresql.isEmpty()) {
-            return;
-        }
-        violations.addIf(
-                !declared.routes().isEmpty(),
-                "routes",
-                "is not supported in a PostgreSQL cluster, whose clients "
-                        + "connect through postgresql.listeners; remove it");
-        violations.addIf(
-                declared.synchronization().isPresent(),
-                "synchronization",
-                "is not supported in a PostgreSQL cluster, whose nodes are synchronized by replication; remove it");
-        violations.addIf(
-                declared.restart().isPresent(),
-                "restart",
-                "is not supported in a PostgreSQL cluster, whose nodes are restarted by their agents; remove it");
+    static void check(ClusterId id, PostgresClusterSpec declared, ExistingResources existing, Violations violations) {
+        FailoverPolicy policy = declared.failover();
         checkHealthCheck(declared.check(), violations);
-        checkPolicy(postgresql.get().failover(), declared.nodes().size(), violations);
-        FailureDomainValidator.check(postgresql.get().failover(), declared.nodes(), violations);
+        checkPolicy(policy, declared.nodes().size(), violations);
+        HookValidator.check("failover", policy, violations);
+        FailureDomainValidator.check(policy, declared.nodes(), violations);
         ConsistencyCheckValidator.check(
-                "postgresql.failover.verification.checks",
-                postgresql.get().failover().verification().checks(),
-                violations);
-        postgresql
-                .get()
-                .backup()
-                .ifPresent(
-                        backup -> BackupValidator.check(backup, postgresql.get().parameters(), violations));
-        PoolerValidator.check(postgresql.get(), violations);
-        checkListeners(id, postgresql.get().listeners(), existing, violations);
-        postgresql.get().parameters().forEach((name, value) -> {
-            String field = "postgresql.parameters." + name;
+                "failover.verification.checks", policy.verification().checks(), violations);
+        declared.backup().ifPresent(backup -> BackupValidator.check(backup, declared.parameters(), violations));
+        PoolerValidator.check(declared, violations);
+        checkListeners(id, declared.listeners(), existing, violations);
+        declared.parameters().forEach((name, value) -> {
+            String field = "parameters." + name;
             if (value != null) {
                 ServerParameters.rejectionReason(name, value).ifPresent(reason -> violations.add(field, reason));
                 violations.addIf(!VisibleText.isVisible(value), field, VisibleText.MESSAGE);
@@ -75,7 +47,7 @@ public final class PostgresValidator {
 
     /** Validates a standalone node declaration. {@code cluster} can include the stored version of the node. */
     public static void check(NodeId id, NodeSpec node, ClusterSnapshot cluster, Violations violations) {
-        checkAgent("", node, cluster.cluster().settings().postgresql().isPresent(), violations);
+        checkAgent("", node, cluster.cluster().spec().hasAgents(), violations);
         cluster.nodes().stream()
                 .filter(peer -> !peer.id().equals(id)
                         && isSameEndpoint(node.agent(), peer.failover().agent()))
@@ -84,20 +56,8 @@ public final class PostgresValidator {
         FailureDomainValidator.check(id, node, cluster, violations);
     }
 
-    private static void checkRedundancy(
-            Redundancy redundancy, boolean postgresql, boolean webhook, Violations violations) {
-        violations.addIf(
-                postgresql && redundancy != Redundancy.ACTIVE_PASSIVE,
-                "redundancy",
-                "must be ACTIVE_PASSIVE when postgresql is set (got " + redundancy + "); remove it");
-        violations.addIf(
-                !postgresql && !webhook && redundancy == Redundancy.ACTIVE_PASSIVE,
-                "redundancy",
-                "ACTIVE_PASSIVE requires postgresql or webhook; add \"postgresql\": {}, "
-                        + "add webhook with fence and promote, or remove this field");
-    }
-
-    private static void checkAgents(List<NodeSpec> nodes, boolean postgresql, Violations violations) {
+    static void checkAgents(ClusterSpec declared, Violations violations) {
+        List<NodeSpec> nodes = declared.nodes();
         Map<Endpoint, String> agents = new HashMap<>();
         for (int i = 0; i < nodes.size(); i++) {
             NodeSpec node = nodes.get(i);
@@ -105,7 +65,7 @@ public final class PostgresValidator {
                 continue;
             }
             String prefix = "nodes[" + i + "].";
-            checkAgent(prefix, node, postgresql, violations);
+            checkAgent(prefix, node, declared.hasAgents(), violations);
             node.agent().ifPresent(agent -> {
                 String first = agents.putIfAbsent(NodeValidator.normalize(agent), prefix + "agent");
                 violations.addIf(first != null, prefix + "agent", "duplicates " + first);
@@ -122,8 +82,7 @@ public final class PostgresValidator {
         violations.addIf(
                 !postgresql && node.agent().isPresent(),
                 field,
-                "applies only to nodes of a PostgreSQL cluster, and this "
-                        + "cluster does not set \"postgresql\"; remove it");
+                "applies only to nodes of a cluster of type POSTGRESQL; set that type, or remove this field");
         violations.addIf(
                 isSameEndpoint(node.agent(), Optional.ofNullable(node.address())),
                 field,
@@ -149,16 +108,16 @@ public final class PostgresValidator {
         var timing = policy.timing();
         violations.addIf(
                 policy.durability() == Durability.ASYNC && timing.leaseMargin().compareTo(timing.lease()) >= 0,
-                "postgresql.failover.timing.leaseMargin",
+                "failover.timing.leaseMargin",
                 "must be shorter than lease, because it only compensates for clock drift");
         violations.addIf(
                 policy.durability() == Durability.FENCE,
-                "postgresql.failover.durability",
+                "failover.durability",
                 "FENCE applies only to webhook clusters; use QUORUM or remove this field");
         int standbys = policy.synchronousStandbys();
         violations.addIf(
                 policy.durability() == Durability.QUORUM && standbys > nodes - 1,
-                "postgresql.failover.synchronousStandbys",
+                "failover.synchronousStandbys",
                 "requires " + (standbys + 1) + " nodes (the primary and " + standbys
                         + " to acknowledge writes), but the cluster has " + nodes + "; add nodes or lower this value");
     }
@@ -167,10 +126,10 @@ public final class PostgresValidator {
             ClusterId id, Listeners listeners, ExistingResources existing, Violations violations) {
         violations.addIf(
                 listeners.readWrite().isPresent() && listeners.readWrite().equals(listeners.readOnly()),
-                "postgresql.listeners.readOnly",
+                "listeners.readOnly",
                 "must differ from the readWrite port");
-        checkPort(id, "postgresql.listeners.readWrite", listeners.readWrite(), existing, violations);
-        checkPort(id, "postgresql.listeners.readOnly", listeners.readOnly(), existing, violations);
+        checkPort(id, "listeners.readWrite", listeners.readWrite(), existing, violations);
+        checkPort(id, "listeners.readOnly", listeners.readOnly(), existing, violations);
     }
 
     private static void checkPort(

@@ -1,15 +1,15 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,14 +24,8 @@ public final class PrimaryValidator {
     private PrimaryValidator() {}
 
     /** Validates a new declaration of an existing cluster. */
-    public static void check(ClusterSnapshot existing, ClusterDeclaration declared, Violations violations) {
-        ClusterSettings settings = existing.cluster().settings();
-        checkKind(
-                "postgresql",
-                settings.postgresql().isPresent(),
-                declared.postgresql().isPresent(),
-                violations);
-        checkWebhook(settings, declared, violations);
+    public static void check(ClusterSnapshot existing, ClusterSpec declared, Violations violations) {
+        checkKind(existing.cluster().spec(), declared, violations);
         List<NodeSpec> nodes = declared.nodes();
         for (Node node : existing.nodes()) {
             if (existing.roleOf(node.id()) != NodeRole.PRIMARY) {
@@ -49,32 +43,19 @@ public final class PrimaryValidator {
         }
     }
 
-    /** A webhook that only activates spares can be added or removed, because the spares continue to serve traffic. */
-    private static void checkWebhook(ClusterSettings existing, ClusterDeclaration declared, Violations violations) {
-        if (existing.webhook().isPresent()
-                && declared.webhook().isPresent()
-                && existing.redundancy() != declared.redundancy()) {
+    /** Webhooks that only activate spares can be added or removed, because the spares continue to serve traffic. */
+    private static void checkKind(ClusterSpec existing, ClusterSpec declared, Violations violations) {
+        boolean sameType = existing.getClass() == declared.getClass();
+        if (!sameType && (existing.hasPrimary() || declared.hasPrimary())) {
             violations.addConflict(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
-                    "redundancy",
-                    "cannot be changed in a cluster that sets webhook; delete the cluster first");
-        } else {
-            checkKind(
-                    "webhook",
-                    existing.routesToPrimaryOnly(),
-                    declared.webhook().isPresent() && declared.failoverPolicy().isPresent(),
-                    violations);
-        }
-    }
-
-    private static void checkKind(String field, boolean existing, boolean declared, Violations violations) {
-        if (existing != declared) {
+                    "type",
+                    "cannot be changed to or from that of a cluster with a primary; delete the cluster first");
+        } else if (existing.hasPrimary() != declared.hasPrimary()) {
             violations.addConflict(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
-                    field,
-                    existing
-                            ? "cannot be removed from an existing cluster; delete the cluster first"
-                            : "cannot be added to an existing cluster of another kind; delete the cluster first");
+                    "spares",
+                    "cannot be added to or removed from a cluster of type WEBHOOK; delete the cluster first");
         }
     }
 
@@ -101,15 +82,15 @@ public final class PrimaryValidator {
                             + cluster.cluster().id() + SWITCHOVER_HINT + ", or delete the entire cluster.");
         }
         Optional<Integer> required = cluster.cluster()
-                .settings()
-                .postgresql()
+                .spec()
+                .as(PostgresClusterSpec.class)
                 .map(settings -> settings.failover().synchronousStandbys());
         int standbysLeft = cluster.nodes().size() - 2;
         if (required.isPresent() && standbysLeft < required.get()) {
             throw new ProblemException(
                     ProblemCode.CLUSTER_NOT_READY,
                     ("Deleting node %s would leave cluster %s with too few nodes for %d synchronous "
-                                    + "standbys; add a node or lower postgresql.failover.synchronousStandbys first.")
+                                    + "standbys; add a node or lower failover.synchronousStandbys first.")
                             .formatted(node.id(), cluster.cluster().id(), required.get()));
         }
         FailureDomainValidator.requireDeletable(cluster, node.id());

@@ -1,7 +1,5 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.network.Endpoint;
@@ -9,7 +7,8 @@ import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.IpAddress;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +21,12 @@ public final class PublicationValidator {
 
     private PublicationValidator() {}
 
-    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
+    static void check(ClusterId id, ClusterSpec declared, ExistingResources existing, Violations violations) {
         if (declared.publish().isEmpty()) {
             return;
         }
         Publication publish = declared.publish().get();
-        boolean hasPrimary = declared.redundancy() == Redundancy.ACTIVE_PASSIVE;
+        boolean hasPrimary = declared.hasPrimary();
         violations.addIf(
                 !hasPrimary && publish.kubernetes().isPresent(),
                 "publish.kubernetes",
@@ -46,7 +45,7 @@ public final class PublicationValidator {
 
     /** Validates a standalone node declaration against {@code cluster}. */
     public static void check(NodeSpec node, Cluster cluster, Violations violations) {
-        if (cluster.settings().publish().isPresent()) {
+        if (cluster.spec().publish().isPresent()) {
             checkAddress("address", node.address(), violations);
         }
     }

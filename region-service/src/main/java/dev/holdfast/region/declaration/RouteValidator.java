@@ -1,9 +1,10 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.route.RouteRuleValidator;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.FixedResponse;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.model.traffic.Route;
@@ -22,7 +23,7 @@ final class RouteValidator {
     private RouteValidator() {}
 
     /** Checks the rules and settings of each route, which depend on no other resource. */
-    static void checkSettings(ClusterDeclaration declared, Violations violations) {
+    static void checkSettings(RoutedClusterSpec declared, Violations violations) {
         for (int i = 0; i < declared.routes().size(); i++) {
             Route route = declared.routes().get(i);
             if (route != null) {
@@ -31,7 +32,7 @@ final class RouteValidator {
         }
     }
 
-    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
+    static void check(ClusterId id, ClusterSpec declared, ExistingResources existing, Violations violations) {
         Map<String, String> fieldByKey = new HashMap<>();
         for (int i = 0; i < declared.routes().size(); i++) {
             Route route = declared.routes().get(i);

@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.NodeProtocol;
 import dev.holdfast.model.traffic.NodeTls;
 import java.io.ByteArrayInputStream;
@@ -15,20 +15,9 @@ import java.util.Optional;
 /** Validates the cache, mirror, protocol and TLS settings of a cluster. */
 final class TrafficValidator {
 
-    private static final String ONLY_HTTP = "applies only to HTTP clusters, not to PostgreSQL clusters; remove it";
-
     private TrafficValidator() {}
 
-    static void check(ClusterId id, ClusterDeclaration declared, ExistingResources existing, Violations violations) {
-        if (declared.postgresql().isPresent()) {
-            declared.cache().ifPresent(cache -> violations.add("cache", ONLY_HTTP));
-            declared.mirror().ifPresent(mirror -> violations.add("mirror", ONLY_HTTP));
-            declared.tls().ifPresent(tls -> violations.add("tls", ONLY_HTTP));
-            if (declared.protocol() != NodeProtocol.HTTP1) {
-                violations.add("protocol", ONLY_HTTP);
-            }
-            return;
-        }
+    static void check(ClusterId id, RoutedClusterSpec declared, ExistingResources existing, Violations violations) {
         declared.tls().ifPresent(tls -> checkTls(declared.protocol(), tls, violations));
         declared.mirror()
                 .flatMap(mirror -> Optional.ofNullable(mirror.cluster()))

@@ -1,10 +1,11 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.WebhookSettings;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.NodeSpec;
+import dev.holdfast.model.topology.WebhookClusterSpec;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -15,19 +16,15 @@ final class WebhookValidator {
 
     private WebhookValidator() {}
 
-    static void check(
-            ClusterDeclaration declared, WebhookSettings settings, ExistingResources existing, Violations violations) {
-        violations.addIf(
-                declared.postgresql().isPresent(),
-                "webhook",
-                "cannot be combined with postgresql, whose agents perform fencing and promotion");
-        switch (declared.redundancy()) {
-            case ACTIVE_PASSIVE -> checkWithPrimary(declared, settings, existing, violations);
-            case N_PLUS_ONE -> checkWithSpares(settings, violations);
-            case ACTIVE_ACTIVE ->
-                violations.add(
-                        "redundancy",
-                        "must be ACTIVE_PASSIVE or N_PLUS_ONE when webhook is set (got ACTIVE_ACTIVE); remove it");
+    static void check(WebhookClusterSpec declared, ExistingResources existing, Violations violations) {
+        WebhookSettings settings = declared.webhook();
+        if (settings == null) {
+            return;
+        }
+        if (declared.hasPrimary()) {
+            checkWithPrimary(declared, settings, existing, violations);
+        } else {
+            checkWithSpares(settings, violations);
         }
         settings.fence().ifPresent(url -> HookValidator.checkUrl("webhook.fence", url, EXAMPLE_URL, violations));
         HookValidator.checkUrl("webhook.promote", settings.promote(), EXAMPLE_URL, violations);
@@ -45,7 +42,7 @@ final class WebhookValidator {
     }
 
     private static void checkWithPrimary(
-            ClusterDeclaration declared, WebhookSettings settings, ExistingResources existing, Violations violations) {
+            WebhookClusterSpec declared, WebhookSettings settings, ExistingResources existing, Violations violations) {
         violations.addIf(
                 settings.fence().isEmpty(),
                 "webhook.fence",
@@ -85,7 +82,7 @@ final class WebhookValidator {
                         + "spares.stabilization prevents flapping, so remove it");
     }
 
-    private static boolean isListed(NodeId node, ClusterDeclaration declared) {
+    private static boolean isListed(NodeId node, ClusterSpec declared) {
         return declared.nodes().stream()
                 .filter(Objects::nonNull)
                 .map(NodeSpec::id)

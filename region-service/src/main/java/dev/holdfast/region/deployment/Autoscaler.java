@@ -7,6 +7,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.routing.DisabledRegions;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.RegionPreference;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.StateChange;
@@ -252,7 +253,8 @@ final class Autoscaler {
             return Optional.of(new Scale(id, region, needed, now, "preparing for failback", version));
         }
         Optional<RegionPreference> order = snapshot.clusterSnapshot()
-                .flatMap(cluster -> cluster.cluster().settings().balancing().regions());
+                .flatMap(cluster -> cluster.cluster().spec().as(RoutedClusterSpec.class))
+                .flatMap(routed -> routed.balancing().regions());
         double growth = shifts.growthFactor(application, order, region);
         Integer kubernetesCount = kubernetesCounts.get(region);
         if (kubernetesCount != null) {

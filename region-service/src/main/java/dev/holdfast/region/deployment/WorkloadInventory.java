@@ -159,7 +159,7 @@ record WorkloadInventory(
                         .map(cluster -> new DesiredPods.Spec(
                                 release,
                                 deployed.application().settings(),
-                                cluster.cluster().settings(),
+                                cluster.cluster().spec(),
                                 autoscalerMinReplicas(deployed, pods, movesTraffic))));
     }
 

@@ -4,7 +4,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.RegionPreference;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,8 +45,8 @@ public record RegionLoads(
         Map<ClusterId, Map<RegionId, Load>> clusters = new HashMap<>();
         Map<ClusterId, RegionPreference> preferences = new HashMap<>();
         state.clusters().forEach((id, cluster) -> {
-            ClusterSettings settings = cluster.cluster().settings();
-            if (!settings.routes().isEmpty()) {
+            if (cluster.cluster().spec() instanceof RoutedClusterSpec settings
+                    && !settings.routes().isEmpty()) {
                 clusters.put(id, loads(cluster, traffic));
                 settings.balancing().regions().ifPresent(preference -> preferences.put(id, preference));
             }
@@ -56,7 +56,10 @@ public record RegionLoads(
 
     private static Map<RegionId, Load> loads(ClusterSnapshot cluster, TrafficRates traffic) {
         ClusterId id = cluster.cluster().id();
-        Optional<Integer> nodeRate = cluster.cluster().settings().limits().nodeRate();
+        Optional<Integer> nodeRate = cluster.cluster()
+                .spec()
+                .as(RoutedClusterSpec.class)
+                .flatMap(routed -> routed.limits().nodeRate());
         Map<RegionId, Integer> nodes = new HashMap<>();
         cluster.nodes().forEach(node -> nodes.merge(node.region(), cluster.takesTraffic(node) ? 1 : 0, Integer::sum));
         Map<RegionId, Load> loads = new HashMap<>();

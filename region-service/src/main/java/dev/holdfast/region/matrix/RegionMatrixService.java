@@ -90,7 +90,7 @@ final class RegionMatrixService {
     /** Queries the multi-region PostgreSQL clusters sequentially, and omits those for which the query fails. */
     private List<ReplicationView> queryReplication(ClusterState current) {
         return current.clusters().values().stream()
-                .filter(cluster -> cluster.cluster().settings().postgresql().isPresent())
+                .filter(cluster -> cluster.cluster().spec().hasAgents())
                 .filter(cluster ->
                         cluster.nodes().stream().map(Node::region).distinct().count() > 1)
                 .map(cluster -> cluster.cluster().id())

@@ -19,7 +19,6 @@ import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
-import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.region.declaration.NodeMapper;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +41,7 @@ public final class TopologyStatus {
                 List.of(ready(node, cluster)),
                 cluster.roleOf(node.id()),
                 node.adminState(),
-                node.phase(cluster.cluster().settings(), health),
+                node.phase(cluster.cluster().spec(), health),
                 healthOf(node, cluster.health()),
                 health.filter(NodeHealth::degraded).isPresent(),
                 health.map(NodeHealth::since),
@@ -51,12 +50,13 @@ public final class TopologyStatus {
     }
 
     public static ClusterStatus ofCluster(ClusterSnapshot cluster, Optional<GlobalPause> globalPause) {
-        boolean needsPrimary = cluster.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE;
+        boolean needsPrimary = cluster.cluster().spec().hasPrimary();
         return new ClusterStatus(
                 cluster.cluster().version(),
                 List.of(
                         needsPrimary ? primaryReady(cluster) : anyNodeReady(cluster),
                         healthy(cluster.nodes(), cluster.health())),
+                cluster.cluster().spec().redundancy(),
                 cluster.nodes().stream().map(node -> nodeView(node, cluster)).toList(),
                 cluster.primary().map(primary -> PrimaryView.of(globalPause, primary)));
     }
@@ -114,7 +114,7 @@ public final class TopologyStatus {
         if (decided.get() == HealthStatus.UNHEALTHY) {
             return because.apply("UNHEALTHY", "was last found unhealthy");
         }
-        if (cluster.isInactiveSpare(node) || cluster.cluster().settings().routesToPrimaryOnly()) {
+        if (cluster.isInactiveSpare(node) || cluster.cluster().spec().routesToPrimaryOnly()) {
             return because.apply("STANDING_BY", "receives traffic only after it replaces another node");
         }
         return node.weight() == 0

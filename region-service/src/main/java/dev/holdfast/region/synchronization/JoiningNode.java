@@ -9,9 +9,10 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.NodeTls;
 import java.net.URI;
 import java.time.Duration;
@@ -43,7 +44,7 @@ record JoiningNode(
      * Returns the node as a joining node. Returns empty if it is already synchronized, is in maintenance (after which
      * it joins again anyway), or has no healthy verdict from a quorum.
      */
-    static Optional<JoiningNode> of(Node node, ClusterSettings settings, Optional<NodeHealth> health) {
+    static Optional<JoiningNode> of(Node node, ClusterSpec settings, Optional<NodeHealth> health) {
         if (node.adminState() == AdminState.MAINTENANCE || node.phase(settings, health) != NodePhase.SYNCHRONIZING) {
             return Optional.empty();
         }
@@ -56,20 +57,20 @@ record JoiningNode(
                         settings.synchronization().map(hook -> hookRequest(node.address(), settings, hook))));
     }
 
-    private static HookRequest hookRequest(Endpoint address, ClusterSettings settings, SynchronizationHook hook) {
+    private static HookRequest hookRequest(Endpoint address, ClusterSpec settings, SynchronizationHook hook) {
         return new HookRequest(address, hook.path(), tls(address, settings), hook.interval(), hook.timeout());
     }
 
     /** The hook is called on the node's port, with TLS if gateways or HTTPS health checks use it there. */
-    private static Optional<NodeTls> tls(Endpoint address, ClusterSettings settings) {
-        if (settings.protocol().usesTls()) {
-            return Optional.of(settings.tls().orElse(NodeTls.DEFAULT));
+    private static Optional<NodeTls> tls(Endpoint address, ClusterSpec settings) {
+        if (settings instanceof RoutedClusterSpec routed && routed.protocol().usesTls()) {
+            return Optional.of(routed.tls().orElse(NodeTls.DEFAULT));
         }
         HealthCheck check = settings.check();
         boolean isHttpsCheckedPort = check.type() == CheckType.HTTPS
                 && check.port().filter(port -> port != address.port()).isEmpty();
         return isHttpsCheckedPort
-                ? Optional.of(new NodeTls(check.serverName(), check.tlsVerify(), Optional.empty()))
+                ? Optional.of(new NodeTls(check.serverName(), check.verifiesTls(), Optional.empty()))
                 : Optional.empty();
     }
 }

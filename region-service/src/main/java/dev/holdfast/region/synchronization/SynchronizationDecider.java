@@ -51,8 +51,7 @@ final class SynchronizationDecider {
     /** Returns the joining nodes of a cluster, ordered by ID. */
     static List<JoiningNode> joiningNodes(ClusterSnapshot cluster) {
         return cluster.nodes().stream()
-                .flatMap(node ->
-                        JoiningNode.of(node, cluster.cluster().settings(), cluster.healthOf(node.id())).stream())
+                .flatMap(node -> JoiningNode.of(node, cluster.cluster().spec(), cluster.healthOf(node.id())).stream())
                 .toList();
     }
 

@@ -37,8 +37,8 @@ final class SynchronizationRecorder {
         Map<ClusterId, Optional<Cluster>> clusters = new HashMap<>();
         for (Node node : change.nodes(ids)) {
             clusters.computeIfAbsent(node.cluster(), change::cluster)
-                    .flatMap(cluster ->
-                            JoiningNode.of(node, cluster.settings(), Optional.ofNullable(health.get(node.id()))))
+                    .flatMap(
+                            cluster -> JoiningNode.of(node, cluster.spec(), Optional.ofNullable(health.get(node.id()))))
                     .filter(joining::contains)
                     .ifPresent(matched -> unchanged.put(matched, node));
         }

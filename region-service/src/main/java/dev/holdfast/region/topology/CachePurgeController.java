@@ -6,6 +6,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -38,7 +39,7 @@ class CachePurgeController {
     ResponseEntity<?> purgeCache(@PathVariable ClusterId id, WriteRequest request) {
         return writes.execute(request, Optional.empty(), change -> {
             Cluster cluster = ClusterService.require(change, id);
-            if (cluster.settings().postgresql().isPresent()) {
+            if (!(cluster.spec() instanceof RoutedClusterSpec)) {
                 throw new ProblemException(
                         ProblemCode.WRONG_KIND_OF_CLUSTER,
                         "Cluster " + id + " is a PostgreSQL cluster; only HTTP clusters have a response cache.");

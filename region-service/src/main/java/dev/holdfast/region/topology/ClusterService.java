@@ -1,6 +1,5 @@
 package dev.holdfast.region.topology;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
 import dev.holdfast.api.backup.BackupLocation;
 import dev.holdfast.api.problem.FieldError;
@@ -11,9 +10,9 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateChange;
@@ -90,10 +89,10 @@ final class ClusterService {
     record Overrides(Optional<String> forceReason, Confirmation confirmation) {}
 
     /** A declaration with its errors that do not depend on the stored state. */
-    record Validated(ClusterDeclaration declaration, List<FieldError> errors) {}
+    record Validated(ClusterSpec declaration, List<FieldError> errors) {}
 
     /** Runs the checks that need no stored state. They take long for many routes, so call it outside the transaction. */
-    Validated validate(ClusterDeclaration declaration) {
+    Validated validate(ClusterSpec declaration) {
         Violations violations = documents.validate(declaration);
         ClusterValidator.checkRouteSettings(declaration, violations);
         return new Validated(declaration, violations.all());
@@ -106,7 +105,7 @@ final class ClusterService {
         preconditions.require("cluster " + id, existing.map(Cluster::version));
         Violations violations = new Violations();
         submitted.errors().forEach(error -> violations.add(error.field(), error.message()));
-        ClusterDeclaration declared = documents.keepSecrets(
+        ClusterSpec declared = documents.keepSecrets(
                 submitted.declaration(), existing.map(cluster -> toDeclaration(cluster, List.of())), violations);
         Optional<ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
         Set<NodeId> dynamicNodes =
@@ -115,9 +114,9 @@ final class ClusterService {
                 id, declared, existingResources(change, declared).withDynamicNodes(dynamicNodes), violations);
         before.map(snapshot -> snapshot.withNodes(declaredNodes(snapshot.nodes(), dynamicNodes)))
                 .ifPresent(snapshot -> PrimaryValidator.check(snapshot, declared, violations));
-        declared.postgresql().flatMap(PostgresSettings::backup).ifPresent(backup -> {
+        declared.backup().ifPresent(backup -> {
             BackupValidator.checkUnshared(new BackupLocation(id, backup), change.clusters(), violations);
-            existing.flatMap(cluster -> cluster.settings().backup())
+            existing.flatMap(cluster -> cluster.spec().backup())
                     .ifPresent(stored ->
                             BackupValidator.checkEncryptionKeys(backup, stored, files::haveSameValue, violations));
         });
@@ -168,21 +167,21 @@ final class ClusterService {
     }
 
     /** The validated result of applying a patch to {@code base}. */
-    record Patched(ClusterDeclaration base, Validated result) {}
+    record Patched(ClusterSpec base, Validated result) {}
 
     /** Returns the stored declaration, or empty if the cluster does not exist. */
-    static Optional<ClusterDeclaration> findDeclaration(StateView view, ClusterId id) {
+    static Optional<ClusterSpec> findDeclaration(StateView view, ClusterId id) {
         return view.cluster(id).map(cluster -> declarationOf(view, cluster));
     }
 
-    private static ClusterDeclaration declarationOf(StateView view, Cluster cluster) {
+    private static ClusterSpec declarationOf(StateView view, Cluster cluster) {
         List<Node> nodes = view.nodesOf(cluster.id());
         return toDeclaration(cluster, declaredNodes(nodes, dynamicNodeIds(view, cluster.id(), nodes)));
     }
 
     /** @throws ProblemException if the result is not a declaration */
-    Patched applyPatch(ClusterDeclaration base, JsonNode patch) {
-        return new Patched(base, validate(documents.applyPatch(base, patch, ClusterDeclaration.class)));
+    Patched applyPatch(ClusterSpec base, JsonNode patch) {
+        return new Patched(base, validate(documents.applyPatch(base, patch, ClusterSpec.class)));
     }
 
     /** @param prepared computed outside the transaction; used unless the declaration has changed since */
@@ -193,7 +192,7 @@ final class ClusterService {
             JsonNode patch,
             Optional<Patched> prepared,
             Overrides overrides) {
-        ClusterDeclaration current = declarationOf(change, require(change, id));
+        ClusterSpec current = declarationOf(change, require(change, id));
         Patched patched =
                 prepared.filter(earlier -> earlier.base().equals(current)).orElseGet(() -> applyPatch(current, patch));
         return declare(change, preconditions, id, patched.result(), overrides);
@@ -250,8 +249,7 @@ final class ClusterService {
                 .collect(Collectors.toSet());
     }
 
-    private static void rejectDynamicNodes(
-            Set<NodeId> dynamicNodes, ClusterDeclaration declared, Violations violations) {
+    private static void rejectDynamicNodes(Set<NodeId> dynamicNodes, ClusterSpec declared, Violations violations) {
         for (int i = 0; i < declared.nodes().size(); i++) {
             Optional<NodeId> id = declared.nodes().get(i).id().filter(dynamicNodes::contains);
             if (id.isPresent()) {
@@ -264,7 +262,7 @@ final class ClusterService {
         }
     }
 
-    private static ExistingResources existingResources(StateView view, ClusterDeclaration declared) {
+    private static ExistingResources existingResources(StateView view, ClusterSpec declared) {
         List<NodeId> ids = declared.nodes().stream()
                 .filter(Objects::nonNull)
                 .flatMap(node -> node.id().stream())
@@ -272,10 +270,10 @@ final class ClusterService {
         return ExistingResources.of(view.regions(), view.clusters(), view.nodes(ids));
     }
 
-    private static ClusterDeclaration toDeclaration(Cluster cluster, List<Node> nodes) {
-        return ClusterDeclaration.of(
-                cluster.id(),
-                cluster.settings(),
-                nodes.stream().map(NodeMapper::toNestedDeclaration).toList());
+    private static ClusterSpec toDeclaration(Cluster cluster, List<Node> nodes) {
+        return cluster.spec()
+                .withIdAndNodes(
+                        Optional.of(cluster.id()),
+                        nodes.stream().map(NodeMapper::toNestedDeclaration).toList());
     }
 }

@@ -6,11 +6,11 @@ import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -93,8 +93,8 @@ class ClustersController {
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(mediaType = JSON, schema = @Schema(implementation = ClusterDeclaration.class)),
-                @Content(mediaType = YAML, schema = @Schema(implementation = ClusterDeclaration.class))
+                @Content(mediaType = JSON, schema = @Schema(implementation = ClusterSpec.class)),
+                @Content(mediaType = YAML, schema = @Schema(implementation = ClusterSpec.class))
             })
     @ApiResponse(
             responseCode = "200",
@@ -109,7 +109,7 @@ class ClustersController {
             @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = NodesController.REASON_DESCRIPTION) @RequestParam Optional<String> reason,
             @Parameter(description = CONFIRM_DESCRIPTION) @RequestParam Optional<ClusterId> confirm,
-            @RequestBody ClusterDeclaration declaration,
+            @RequestBody ClusterSpec declaration,
             WriteRequest request) {
         var overrides =
                 new ClusterService.Overrides(NodesController.authorizeForce(force, reason), new Confirmation(confirm));
@@ -128,7 +128,7 @@ class ClustersController {
             Applies a JSON merge patch (RFC 7396) to the declaration. Arrays are replaced, not merged.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = ClusterDeclaration.class)))
+            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = ClusterSpec.class)))
     @ApiResponse(
             responseCode = "200",
             description = "The updated cluster",

@@ -1,7 +1,6 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.AdminStateRequest;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.NodeView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -14,6 +13,7 @@ import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
@@ -108,7 +108,7 @@ final class NodeService {
             PublicationValidator.check(declared, known.cluster(), violations);
             SpareValidator.check(id, declared, known, violations);
             PrimaryValidator.check(known, id, declared, violations);
-            BalancingValidator.check(declared, known.cluster().settings(), violations);
+            BalancingValidator.check(declared, known.cluster().spec(), violations);
         });
         violations.throwIfAny();
 

@@ -7,7 +7,6 @@ import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.AdminStateRequest;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.NodeView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.health.HealthStatus;
@@ -16,6 +15,7 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;

@@ -1,8 +1,7 @@
 package dev.holdfast.region.topology;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.model.id.ClusterId;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.declaration.ClusterChangePlan;
 import dev.holdfast.region.declaration.DocumentDiff;
@@ -99,7 +98,7 @@ final class TopologyChangeDescriber {
                 plan.before().map(before -> toDeclaration(id, before)), toDeclaration(id, plan.settings()));
     }
 
-    private static ClusterDeclaration toDeclaration(ClusterId id, ClusterSettings settings) {
-        return ClusterDeclaration.of(id, settings, List.of());
+    private static ClusterSpec toDeclaration(ClusterId id, ClusterSpec settings) {
+        return settings.withIdAndNodes(Optional.of(id), List.of());
     }
 }

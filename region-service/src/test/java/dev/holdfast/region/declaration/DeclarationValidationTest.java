@@ -3,8 +3,6 @@ package dev.holdfast.region.declaration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
@@ -19,8 +17,10 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.model.topology.Region;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +119,7 @@ class DeclarationValidationTest {
     @Test
     void rejectsNodeSelectorAndTierInClusterWithPrimary() {
         assertThat(check("""
-                        {'webhook': {'fence': 'http://a', 'promote': 'http://a'}, 'routes': [{'nodes': {'version': 'v2'}}],
+                        {'type': 'WEBHOOK', 'webhook': {'fence': 'http://a', 'promote': 'http://a'}, 'routes': [{'nodes': {'version': 'v2'}}],
                          'nodes': [{'id': 'n', 'address': '10.0.0.1:80', 'tier': 1, %s}]}""".formatted(NODE.replace('"', '\''))))
                 .extracting(FieldError::field)
                 .contains("routes[0].nodes", "nodes[0].tier");
@@ -132,8 +132,8 @@ class DeclarationValidationTest {
         String example = document.substring(begin, document.indexOf("```", begin))
                 .replace("region: local", "region: eu")
                 .replace("publish: {} ", "# "); // The example includes this field only for clusters of another kind.
-        ClusterDeclaration declared = HoldfastJson.yamlMapper().readValue(example, ClusterDeclaration.class);
-        Cluster mirror = new Cluster(new ClusterId("shop-next"), ClusterSettings.DEFAULT, Revision.NONE);
+        ClusterSpec declared = HoldfastJson.yamlMapper().readValue(example, ClusterSpec.class);
+        Cluster mirror = new Cluster(new ClusterId("shop-next"), HttpClusterSpec.DEFAULT, Revision.NONE);
         Violations violations = new Violations();
         ClusterValidator.check(
                 SHOP, declared, ExistingResources.of(List.of(EU), List.of(mirror), List.of()), violations);
@@ -215,7 +215,8 @@ class DeclarationValidationTest {
 
     @Test
     void planListsAddedChangedAndRemovedNodes() {
-        Cluster present = new Cluster(SHOP, declaration("{}").toSettings(), new Revision(4));
+        Cluster present =
+                new Cluster(SHOP, declaration("{}").withIdAndNodes(Optional.empty(), List.of()), new Revision(4));
         Node unchanged = node("n1", "10.0.0.1:80");
         Node moved = node("n2", "10.0.0.2:80");
         Node removed = node("n3", "10.0.0.3:80");
@@ -238,7 +239,8 @@ class DeclarationValidationTest {
 
     @Test
     void servingNodesStaySynchronizedWhenHookIsAdded() {
-        Cluster present = new Cluster(SHOP, declaration("{}").toSettings(), new Revision(4));
+        Cluster present =
+                new Cluster(SHOP, declaration("{}").withIdAndNodes(Optional.empty(), List.of()), new Revision(4));
         Node serves = node("n1", "10.0.0.1:80");
         Node servesAndChanges = node("n2", "10.0.0.2:80");
         Node isDown = node("n3", "10.0.0.3:80");
@@ -315,13 +317,16 @@ class DeclarationValidationTest {
     private static List<FieldError> check(String declaration) {
         Violations violations = new Violations();
         ExistingResources existingResources = ExistingResources.of(
-                List.of(EU), List.of(new Cluster(CART, declaration("{}").toSettings(), new Revision(2))), List.of());
+                List.of(EU),
+                List.of(new Cluster(
+                        CART, declaration("{}").withIdAndNodes(Optional.empty(), List.of()), new Revision(2))),
+                List.of());
         ClusterValidator.checkRouteSettings(declaration(declaration), violations);
         ClusterValidator.check(SHOP, declaration(declaration), existingResources, violations);
         return violations.all();
     }
 
-    private static ClusterDeclaration declaration(String json) {
-        return HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterDeclaration.class);
+    private static ClusterSpec declaration(String json) {
+        return HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterSpec.class);
     }
 }

@@ -2,13 +2,13 @@ package dev.holdfast.region.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Region;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,8 +84,8 @@ class HealthCheckValidatorTest {
     void acceptsDocumentedExample() throws IOException {
         String document = Files.readString(Path.of("..", "docs", "reference/clusters.md"));
         int begin = document.indexOf("```yaml\ncheck:") + "```yaml\n".length();
-        ClusterDeclaration declared = HoldfastJson.yamlMapper()
-                .readValue(document.substring(begin, document.indexOf("```", begin)), ClusterDeclaration.class);
+        ClusterSpec declared = HoldfastJson.yamlMapper()
+                .readValue(document.substring(begin, document.indexOf("```", begin)), ClusterSpec.class);
 
         assertThat(validate(declared.check())).isEmpty();
         assertThat(declared.check().http().orElseThrow().expectedJson()).containsEntry("$.status", "UP");
@@ -101,8 +101,7 @@ class HealthCheckValidatorTest {
         return violations.all();
     }
 
-    private static ClusterDeclaration declaration(String check) {
-        return HoldfastJson.jsonMapper()
-                .readValue(("{'check': " + check + "}").replace('\'', '"'), ClusterDeclaration.class);
+    private static ClusterSpec declaration(String check) {
+        return HoldfastJson.jsonMapper().readValue(("{'check': " + check + "}").replace('\'', '"'), ClusterSpec.class);
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.region.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.check.CheckType;
@@ -12,6 +11,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,32 +47,28 @@ class PostgresValidatorTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "'postgresql': {}, 'redundancy': 'ACTIVE_ACTIVE'                                | redundancy",
-                "'postgresql': {}, 'routes': [{'host': 'a.org'}]                                | routes",
-                "'postgresql': {}, 'synchronization': {'path': '/sync'}                         | synchronization",
-                "'postgresql': {}, 'restart': {'url': 'http://deployer/{node}'}                 | restart",
-                "'postgresql': {}, 'check': {'interval': '2s'}                                  | check.type",
-                "'postgresql': {}, 'check': {'type': 'HTTPS'}                                   | check.type",
-                "'postgresql': {}, 'check': {'type': 'POSTGRESQL', 'timeout': '1001ms'}         | check.timeout",
-                "'postgresql': {}, 'check': {'type': 'POSTGRESQL', 'fastInterval': '1001ms'}    | check.fastInterval",
-                "'postgresql': {}, 'check': {'type': 'POSTGRESQL', 'fastInterval': '100ms'}     | check.timeout",
-                "'postgresql': {'failover': {'durability': 'ASYNC', 'timing': {'lease': '1s', 'leaseMargin': '1s'}}}"
-                        + " | postgresql.failover.timing.leaseMargin",
-                "'postgresql': {'failover': {'synchronousStandbys': 2}}   | postgresql.failover.synchronousStandbys",
-                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a/?x=1', 'when': 'AFTER'}]}} | postgresql.failover.hooks[0].url",
-                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http:a', 'when': 'AFTER'}]}} | postgresql.failover.hooks[0].url",
-                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'AFTER', 'onFailure': 'ABORT'}]}} | postgresql.failover.hooks[0].onFailure",
-                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'BEFORE', 'timeout': '6s'}]}} | postgresql.failover.hooks[0].timeout",
-                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'AFTER'}, {'name': 'a', 'url': 'http://a', 'when': 'BEFORE'}]}} | postgresql.failover.hooks[1].name",
-                "'postgresql': {'failover': {'verification': {'checks': [{'name': 'a', 'database': 'd', 'sql': 'select 1'}, {'name': 'a', 'database': 'd', 'sql': 'select 1'}]}}} | postgresql.failover.verification.checks[1].name",
-                "'postgresql': {'listeners': {'readWrite': 1, 'readOnly': 1}}     | postgresql.listeners.readOnly",
-                "'postgresql': {'listeners': {'readWrite': 5001}}                | postgresql.listeners.readWrite",
-                "'postgresql': {'listeners': {'readOnly': 5000}}                  | postgresql.listeners.readOnly",
-                "'postgresql': {'parameters': {'primary_conninfo': 'x'}}    | postgresql.parameters.primary_conninfo",
-                "'postgresql': {'parameters': {'recovery_target_lsn': '0'}} | postgresql.parameters.recovery_target_lsn",
-                "'postgresql': {'parameters': {'synchronous_commit': 'off'}} | postgresql.parameters.synchronous_commit",
-                "'postgresql': {'parameters': {'wal_level': 'minimal'}}      | postgresql.parameters.wal_level",
-                "'postgresql': {'parameters': {'max_connections': 'many'}}   | postgresql.parameters.max_connections"
+                "'type': 'POSTGRESQL', 'check': {'interval': '2s'}                                  | check.type",
+                "'type': 'POSTGRESQL', 'check': {'type': 'HTTPS'}                                   | check.type",
+                "'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL', 'timeout': '1001ms'}         | check.timeout",
+                "'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL', 'fastInterval': '1001ms'}    | check.fastInterval",
+                "'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL', 'fastInterval': '100ms'}     | check.timeout",
+                "'type': 'POSTGRESQL', 'failover': {'durability': 'ASYNC', 'timing': {'lease': '1s', 'leaseMargin': '1s'}}"
+                        + " | failover.timing.leaseMargin",
+                "'type': 'POSTGRESQL', 'failover': {'synchronousStandbys': 2}   | failover.synchronousStandbys",
+                "'type': 'POSTGRESQL', 'failover': {'hooks': [{'name': 'a', 'url': 'http://a/?x=1', 'when': 'AFTER'}]} | failover.hooks[0].url",
+                "'type': 'POSTGRESQL', 'failover': {'hooks': [{'name': 'a', 'url': 'http:a', 'when': 'AFTER'}]} | failover.hooks[0].url",
+                "'type': 'POSTGRESQL', 'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'AFTER', 'onFailure': 'ABORT'}]} | failover.hooks[0].onFailure",
+                "'type': 'POSTGRESQL', 'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'BEFORE', 'timeout': '6s'}]} | failover.hooks[0].timeout",
+                "'type': 'POSTGRESQL', 'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'AFTER'}, {'name': 'a', 'url': 'http://a', 'when': 'BEFORE'}]} | failover.hooks[1].name",
+                "'type': 'POSTGRESQL', 'failover': {'verification': {'checks': [{'name': 'a', 'database': 'd', 'sql': 'select 1'}, {'name': 'a', 'database': 'd', 'sql': 'select 1'}]}} | failover.verification.checks[1].name",
+                "'type': 'POSTGRESQL', 'listeners': {'readWrite': 1, 'readOnly': 1}     | listeners.readOnly",
+                "'type': 'POSTGRESQL', 'listeners': {'readWrite': 5001}                | listeners.readWrite",
+                "'type': 'POSTGRESQL', 'listeners': {'readOnly': 5000}                  | listeners.readOnly",
+                "'type': 'POSTGRESQL', 'parameters': {'primary_conninfo': 'x'}    | parameters.primary_conninfo",
+                "'type': 'POSTGRESQL', 'parameters': {'recovery_target_lsn': '0'} | parameters.recovery_target_lsn",
+                "'type': 'POSTGRESQL', 'parameters': {'synchronous_commit': 'off'} | parameters.synchronous_commit",
+                "'type': 'POSTGRESQL', 'parameters': {'wal_level': 'minimal'}      | parameters.wal_level",
+                "'type': 'POSTGRESQL', 'parameters': {'max_connections': 'many'}   | parameters.max_connections"
             })
     void reportsInvalidField(String settings, String field) {
         assertThat(check("{" + settings + ", " + NODES + "}"))
@@ -82,24 +79,24 @@ class PostgresValidatorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "'postgresql': {}",
-                "'postgresql': {}, 'redundancy': 'ACTIVE_PASSIVE', 'check': {'type': 'TCP'}",
-                "'postgresql': {}, 'check': {'type': 'HTTP', 'port': 8008, 'path': '/health'}",
-                "'postgresql': {'failover': {'durability': 'QUORUM', 'synchronousStandbys': 1}}",
-                "'postgresql': {'listeners': {'readWrite': 5002, 'readOnly': 5003}}",
-                "'postgresql': {'parameters': {'max_connections': '200', 'synchronous_commit': 'remote_apply'}}",
-                "'postgresql': {'parameters': {'pg_stat_statements.max': '1000', 'work_mem': '16MB'}}",
-                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a/{node}', 'when': 'BEFORE', 'onFailure': 'ABORT'}]}}"
+                "'type': 'POSTGRESQL'",
+                "'type': 'POSTGRESQL', 'check': {'type': 'TCP'}",
+                "'type': 'POSTGRESQL', 'check': {'type': 'HTTP', 'port': 8008, 'path': '/health'}",
+                "'type': 'POSTGRESQL', 'failover': {'durability': 'QUORUM', 'synchronousStandbys': 1}",
+                "'type': 'POSTGRESQL', 'listeners': {'readWrite': 5002, 'readOnly': 5003}",
+                "'type': 'POSTGRESQL', 'parameters': {'max_connections': '200', 'synchronous_commit': 'remote_apply'}",
+                "'type': 'POSTGRESQL', 'parameters': {'pg_stat_statements.max': '1000', 'work_mem': '16MB'}",
+                "'type': 'POSTGRESQL', 'failover': {'hooks': [{'name': 'a', 'url': 'http://a/{node}', 'when': 'BEFORE', 'onFailure': 'ABORT'}]}"
             })
     void acceptsValidDeclaration(String settings) {
         assertThat(check("{" + settings + ", " + NODES + "}")).isEmpty();
     }
 
     @Test
-    void rejectsActivePassiveAndAgentsWithoutPostgresql() {
-        assertThat(check("{'redundancy': 'ACTIVE_PASSIVE', " + NODES + "}"))
+    void rejectsAgentsInOtherTypesOfCluster() {
+        assertThat(check("{" + NODES + "}"))
                 .extracting(FieldError::field)
-                .containsExactly("redundancy", "nodes[0].agent", "nodes[1].agent");
+                .containsExactly("nodes[0].agent", "nodes[1].agent");
     }
 
     @ParameterizedTest
@@ -111,37 +108,36 @@ class PostgresValidatorTest {
     })
     void requiresDistinctAgentPerNode(String second, String first, boolean passes) {
         String nodes = NODES.replace("10.0.0.1:8008", first).replace("10.0.0.2:8008", second);
-        assertThat(check("{'postgresql': {}, " + nodes + "}"))
+        assertThat(check("{'type': 'POSTGRESQL', " + nodes + "}"))
                 .extracting(FieldError::field)
                 .isEqualTo(passes ? List.of() : List.of("nodes[1].agent"));
     }
 
     @Test
     void portConflictNamesOwningCluster() {
-        assertThat(check("{'postgresql': {'listeners': {'readWrite': 5000}}, " + NODES + "}"))
+        assertThat(check("{'type': 'POSTGRESQL', 'listeners': {'readWrite': 5000}, " + NODES + "}"))
                 .containsExactly(new FieldError(
-                        "postgresql.listeners.readWrite",
-                        "port 5000 is already used by cluster ledger; choose another port"));
+                        "listeners.readWrite", "port 5000 is already used by cluster ledger; choose another port"));
     }
 
     @Test
     void reportsNodeCountRequiredForSynchronousStandbys() {
-        assertThat(check("{'postgresql': {}}"))
+        assertThat(check("{'type': 'POSTGRESQL'}"))
                 .containsExactly(new FieldError(
-                        "postgresql.failover.synchronousStandbys",
+                        "failover.synchronousStandbys",
                         "requires 2 nodes (the primary and 1 to acknowledge writes), but "
                                 + "the cluster has 0; add nodes or lower this value"));
     }
 
     @Test
     void toleratesMissingRequiredFields() {
-        assertThat(check("{'postgresql': {}, 'nodes': [null, {'id': 'n', 'agent': 'a:1'}]}"))
+        assertThat(check("{'type': 'POSTGRESQL', 'nodes': [null, {'id': 'n', 'agent': 'a:1'}]}"))
                 .isEmpty();
     }
 
     @Test
     void defaultsFavorFastFailover() {
-        ClusterDeclaration declared = declaration("{'postgresql': {}}");
+        ClusterSpec declared = declaration("{'type': 'POSTGRESQL'}");
         HealthCheck check = declared.check();
 
         assertThat(declared.redundancy()).isEqualTo(Redundancy.ACTIVE_PASSIVE);
@@ -151,7 +147,7 @@ class PostgresValidatorTest {
         assertThat(check.timeout()).isEqualTo(Duration.ofMillis(200));
         assertThat(check.fall()).isEqualTo(3);
         assertThat(check.rise()).isEqualTo(2);
-        assertThat(declaration("{'postgresql': {}, 'check': {'type': 'POSTGRESQL'}}"))
+        assertThat(declaration("{'type': 'POSTGRESQL', 'check': {'type': 'POSTGRESQL'}}"))
                 .isEqualTo(declared);
         assertThat(declaration("{}").check()).isEqualTo(HealthCheck.DEFAULT);
     }
@@ -159,15 +155,15 @@ class PostgresValidatorTest {
     @Test
     void documentedExampleIsValidAndMatchesDefaults() throws IOException {
         String document = Files.readString(Path.of("..", "docs", "reference/clusters.md"));
-        int begin = document.indexOf("```yaml\npostgresql:") + "```yaml\n".length();
+        int begin = document.indexOf("```yaml\ntype: POSTGRESQL") + "```yaml\n".length();
         String example =
                 document.substring(begin, document.indexOf("```", begin)).replace("local", "eu");
-        ClusterDeclaration declared = HoldfastJson.yamlMapper().readValue(example, ClusterDeclaration.class);
-        ClusterDeclaration defaults =
-                declaration("{'postgresql': {'listeners': {'readWrite': 5432, 'readOnly': 5433}}}");
+        ClusterSpec declared = HoldfastJson.yamlMapper().readValue(example, ClusterSpec.class);
+        ClusterSpec defaults =
+                declaration("{'type': 'POSTGRESQL', 'listeners': {'readWrite': 5432, 'readOnly': 5433}}");
 
         assertThat(check(declared)).isEmpty();
-        assertThat(declared.toSettings()).isEqualTo(defaults.toSettings());
+        assertThat(declared.withIdAndNodes(Optional.empty(), List.of())).isEqualTo(defaults);
         assertThat(declared.nodes().getFirst().toFailoverTraits().priority())
                 .isEqualTo(FailoverTraits.DEFAULT_PRIORITY);
     }
@@ -176,23 +172,26 @@ class PostgresValidatorTest {
         return check(declaration(declaration));
     }
 
-    private static List<FieldError> check(ClusterDeclaration declared) {
+    private static List<FieldError> check(ClusterSpec declared) {
         Violations violations = new Violations();
         ExistingResources existingResources = ExistingResources.of(
                 List.of(EU),
                 List.of(
-                        cluster("ledger", "{'postgresql': {'listeners': {'readWrite': 5000, 'readOnly': 5001}}}"),
-                        cluster(ORDERS.value(), "{'postgresql': {'listeners': {'readWrite': 5002}}}")),
+                        cluster("ledger", "{'type': 'POSTGRESQL', 'listeners': {'readWrite': 5000, 'readOnly': 5001}}"),
+                        cluster(ORDERS.value(), "{'type': 'POSTGRESQL', 'listeners': {'readWrite': 5002}}")),
                 List.of());
         ClusterValidator.check(ORDERS, declared, existingResources, violations);
         return violations.all();
     }
 
     private static Cluster cluster(String id, String declaration) {
-        return new Cluster(new ClusterId(id), declaration(declaration).toSettings(), new Revision(2));
+        return new Cluster(
+                new ClusterId(id),
+                declaration(declaration).withIdAndNodes(Optional.empty(), List.of()),
+                new Revision(2));
     }
 
-    private static ClusterDeclaration declaration(String json) {
-        return HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterDeclaration.class);
+    private static ClusterSpec declaration(String json) {
+        return HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterSpec.class);
     }
 }

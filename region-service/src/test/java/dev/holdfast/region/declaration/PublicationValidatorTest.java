@@ -2,8 +2,6 @@ package dev.holdfast.region.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
@@ -14,10 +12,13 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.model.topology.Region;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,7 @@ class PublicationValidatorTest {
                 "'kubernetes': {'namespace': 'db', 'primary': 'x', 'standbys': 'x'} | publish.kubernetes.standbys"
             })
     void reportsInvalidField(String publish, String field) {
-        assertThat(check("{'postgresql': {}, 'publish': {" + publish + "}, " + NODES + "}"))
+        assertThat(check("{'type': 'POSTGRESQL', 'publish': {" + publish + "}, " + NODES + "}"))
                 .extracting(FieldError::field)
                 .containsExactly(field);
     }
@@ -63,7 +64,7 @@ class PublicationValidatorTest {
                 "'kubernetes': {'namespace': 'web', 'primary': 'ledger'}"
             })
     void acceptsValidDeclaration(String publish) {
-        assertThat(check("{'postgresql': {}, 'publish': {" + publish + "}, " + NODES + "}"))
+        assertThat(check("{'type': 'POSTGRESQL', 'publish': {" + publish + "}, " + NODES + "}"))
                 .isEmpty();
     }
 
@@ -77,7 +78,7 @@ class PublicationValidatorTest {
         assertThat(check("{'publish': {'kubernetes': {'namespace': 'db', 'primary': 'shop'}}}"))
                 .extracting(FieldError::field)
                 .containsExactly("publish.kubernetes");
-        assertThat(check("{'postgresql': {}, 'publish': {'dns': {'zone': 'example.org', 'primary': 'x.example.org',"
+        assertThat(check("{'type': 'POSTGRESQL', 'publish': {'dns': {'zone': 'example.org', 'primary': 'x.example.org',"
                         + " 'nodes': 'y.example.org'}}, " + NODES + "}"))
                 .extracting(FieldError::field)
                 .containsExactly("publish.dns.nodes");
@@ -85,7 +86,7 @@ class PublicationValidatorTest {
 
     @Test
     void publishedNodeRequiresIpAddress() {
-        String publish = "{'postgresql': {}, 'publish': {'kubernetes': {'namespace': 'db', 'primary': 'x'}}, ";
+        String publish = "{'type': 'POSTGRESQL', 'publish': {'kubernetes': {'namespace': 'db', 'primary': 'x'}}, ";
         String node = "{'region': 'eu', 'zone': 'a', 'address': 'pg-9:5432'}";
         Violations alone = new Violations();
 
@@ -103,7 +104,7 @@ class PublicationValidatorTest {
     @Test
     void reportsConflictForNameOfAnotherCluster() {
         Violations violations = violations(declaration(
-                "{'postgresql': {}, 'publish': {'dns': {'zone': 'example.org', 'primary': 'LEDGER.example.org'}}, "
+                "{'type': 'POSTGRESQL', 'publish': {'dns': {'zone': 'example.org', 'primary': 'LEDGER.example.org'}}, "
                         + NODES + "}"));
 
         Assertions.assertThatExceptionOfType(ProblemException.class)
@@ -114,7 +115,7 @@ class PublicationValidatorTest {
 
     @Test
     void appliesDefaultsAndRoundTripsThroughJson() {
-        ClusterDeclaration declared = declaration("{'postgresql': {}, 'publish': {"
+        ClusterSpec declared = declaration("{'type': 'POSTGRESQL', 'publish': {"
                 + "'dns': {'zone': 'Example.org', 'primary': 'Orders.example.org'},"
                 + "'kubernetes': {'namespace': 'db', 'primary': 'orders'}}}");
         Publication publish = declared.publish().orElseThrow();
@@ -130,10 +131,10 @@ class PublicationValidatorTest {
         return violations(declaration(declaration)).all();
     }
 
-    private static Violations violations(ClusterDeclaration declared) {
+    private static Violations violations(ClusterSpec declared) {
         Violations violations = new Violations();
         Region eu = new Region(new RegionId("eu"), "Europe", List.of(new ZoneId("a")), Map.of(), new Revision(1));
-        String ledger = "{'postgresql': {}, 'publish': {"
+        String ledger = "{'type': 'POSTGRESQL', 'publish': {"
                 + "'dns': {'zone': 'example.org', 'primary': 'ledger.example.org'},"
                 + "'kubernetes': {'namespace': 'db', 'primary': 'ledger'}}}";
         ExistingResources existingResources =
@@ -143,10 +144,13 @@ class PublicationValidatorTest {
     }
 
     private static Cluster cluster(String id, String declaration) {
-        return new Cluster(new ClusterId(id), declaration(declaration).toSettings(), new Revision(2));
+        return new Cluster(
+                new ClusterId(id),
+                declaration(declaration).withIdAndNodes(Optional.empty(), List.of()),
+                new Revision(2));
     }
 
-    private static ClusterDeclaration declaration(String json) {
-        return HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterDeclaration.class);
+    private static ClusterSpec declaration(String json) {
+        return HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterSpec.class);
     }
 }

@@ -2,14 +2,14 @@ package dev.holdfast.region.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,20 +97,22 @@ class RouteValidatorTest {
             })
     void acceptsValidRoutesAndStoresThemUnchanged(String routes) {
         JsonMapper json = HoldfastJson.jsonMapper();
-        ClusterSettings settings = declaration(routes).toSettings();
+        ClusterSpec settings = declaration(routes).withIdAndNodes(Optional.empty(), List.of());
 
         assertThat(check(routes)).isEmpty();
-        assertThat(json.readValue(json.writeValueAsString(settings), ClusterSettings.class))
+        assertThat(json.readValue(json.writeValueAsString(settings), ClusterSpec.class))
                 .isEqualTo(settings);
     }
 
-    private static ClusterDeclaration declaration(String routes) {
-        return HoldfastJson.yamlMapper().readValue("routes: [" + routes + "]", ClusterDeclaration.class);
+    private static ClusterSpec declaration(String routes) {
+        return HoldfastJson.yamlMapper().readValue("routes: [" + routes + "]", ClusterSpec.class);
     }
 
     private static List<FieldError> check(String routes) {
-        Cluster other =
-                new Cluster(new ClusterId("other"), declaration(EXISTING).toSettings(), new Revision(1));
+        Cluster other = new Cluster(
+                new ClusterId("other"),
+                declaration(EXISTING).withIdAndNodes(Optional.empty(), List.of()),
+                new Revision(1));
         Violations violations = new Violations();
         ClusterValidator.checkRouteSettings(declaration(routes), violations);
         ClusterValidator.check(

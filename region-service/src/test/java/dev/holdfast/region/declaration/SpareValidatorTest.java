@@ -2,8 +2,6 @@ package dev.holdfast.region.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.api.NodeSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.id.ClusterId;
@@ -13,7 +11,10 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.SpareSettings;
@@ -45,9 +46,9 @@ class SpareValidatorTest {
             quoteCharacter = '`',
             value = {
                 "'spares': {'required': 3}                                 | spares.required",
-                "'redundancy': 'ACTIVE_ACTIVE'                             | nodes[2].spare",
-                "'webhook': {'fence': 'http://a', 'promote': 'http://a'}   | nodes[2].spare",
-                "'postgresql': {}, 'redundancy': 'N_PLUS_ONE'              | redundancy"
+                "'type': 'HTTP'                                            | nodes[2].spare",
+                "'type': 'WEBHOOK', 'webhook': {'fence': 'http://a', 'promote': 'http://a'}   | nodes[2].spare",
+                "'type': 'POSTGRESQL'                                      | nodes[2].spare"
             })
     void reportsInvalidField(String settings, String field) {
         assertThat(check("{" + settings + ", " + NODES + "}"))
@@ -58,7 +59,6 @@ class SpareValidatorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "'redundancy': 'N_PLUS_ONE'",
                 "'spares': {}",
                 "'spares': {'required': 1, 'stabilization': '5m'}, 'routes': [{'host': 'shop.example.com'}]"
             })
@@ -68,29 +68,25 @@ class SpareValidatorTest {
 
     @Test
     void appliesDefaults() {
-        ClusterDeclaration declared = declaration("{'spares': {}, " + NODES + "}");
+        ClusterSpec declared = declaration("{'spares': {}, " + NODES + "}");
 
         assertThat(declared.redundancy()).isEqualTo(Redundancy.N_PLUS_ONE);
-        assertThat(declared.spares()).contains(SpareSettings.DEFAULT);
+        assertThat(((HttpClusterSpec) declared).spares()).contains(SpareSettings.DEFAULT);
         assertThat(SpareSettings.DEFAULT.stabilization()).isEqualTo(Duration.ofMinutes(1));
         assertThat(declared.nodes()).extracting(NodeSpec::spare).containsExactly(false, false, true);
     }
 
     @Test
-    void rejectsSparesWithOtherRedundancy() {
-        assertThat(check("{'redundancy': 'ACTIVE_ACTIVE', 'spares': {}, " + NODES.replace(", 'spare': true", "") + "}"))
-                .extracting(FieldError::field)
-                .containsExactly("spares");
-    }
-
-    @Test
     void rejectsSpareThatLeavesTooFewRegularNodes() {
-        ClusterDeclaration declared = declaration("{'spares': {'required': 2}, " + NODES + "}");
+        ClusterSpec declared = declaration("{'spares': {'required': 2}, " + NODES + "}");
         List<Node> nodes = declared.nodes().stream()
                 .map(node -> NodeMapper.fromDeclaration(node.id().orElseThrow(), SHOP, node, Optional.empty()))
                 .toList();
         ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
-                new Cluster(SHOP, declared.toSettings(), new Revision(1)), nodes, List.of(), Optional.empty());
+                new Cluster(SHOP, declared.withIdAndNodes(Optional.empty(), List.of()), new Revision(1)),
+                nodes,
+                List.of(),
+                Optional.empty());
         NodeSpec spare = declared.nodes().getLast();
 
         Violations violations = new Violations();
@@ -104,8 +100,8 @@ class SpareValidatorTest {
 
     @Test
     void countsDiscoveredPodsAsRegularNodes() {
-        ClusterDeclaration declared = declaration("""
-                {'redundancy': 'N_PLUS_ONE', 'routes': [{'pathPrefix': '/'}], 'spares': {'required': 2},
+        ClusterSpec declared = declaration("""
+                {'routes': [{'pathPrefix': '/'}], 'spares': {'required': 2},
                  'nodes': [{'id': 'shop-9', 'region': 'eu', 'zone': 'a', 'address': '10.0.0.9:80', 'spare': true}]}""");
         ExistingResources alone = ExistingResources.of(List.of(EU), List.of(), List.of());
         Violations violations = new Violations();
@@ -125,7 +121,7 @@ class SpareValidatorTest {
         return violations.all();
     }
 
-    private static ClusterDeclaration declaration(String document) {
-        return HoldfastJson.jsonMapper().readValue(document.replace('\'', '"'), ClusterDeclaration.class);
+    private static ClusterSpec declaration(String document) {
+        return HoldfastJson.jsonMapper().readValue(document.replace('\'', '"'), ClusterSpec.class);
     }
 }

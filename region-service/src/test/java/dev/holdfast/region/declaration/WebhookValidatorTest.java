@@ -2,7 +2,6 @@ package dev.holdfast.region.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.secret.SecretFields;
@@ -14,7 +13,7 @@ import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
 import java.util.List;
@@ -45,23 +44,22 @@ class WebhookValidatorTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "'webhook': {H}, 'redundancy': 'ACTIVE_ACTIVE'                             | redundancy",
-                "'webhook': {H}, 'synchronization': {'path': '/sync'}                      | synchronization",
-                "'webhook': {H}, 'restart': {'url': 'http://deployer/{node}'}              | restart",
-                "'webhook': {H, 'primary': 'mail-9'}                                       | webhook.primary",
-                "'webhook': {H, 'timeout': '6s'}                                           | webhook.timeout",
-                "'webhook': {H, 'verify': 'http://me:it@node/'}                            | webhook.verify",
-                "'webhook': {H, 'rejoin': 'http:node'}                                     | webhook.rejoin",
-                "'webhook': {H, 'hooks': [{'name': 'a', 'url': 'http://a/?x', 'when': 'AFTER'}]} | webhook.hooks[0].url",
-                "'webhook': {'fence': 'http://{node', 'promote': 'http://a/'}              | webhook.fence",
-                "'webhook': {'promote': 'http://a/'}                                       | webhook.fence",
-                "'spares': {}, 'webhook': {H}                                              | webhook.rejoin",
-                "'spares': {}, 'webhook': {'promote': 'http://a/', 'primary': 'mail-1'}    | webhook.primary",
-                "'spares': {}, 'webhook': {'promote': 'http://a/', 'flapping': {'limit': 1}} | webhook.flapping",
-                "'spares': {}, 'webhook': {'promote': 'http://a/', 'timeout': '6s'}        | webhook.timeout"
+                "'type': 'WEBHOOK', 'webhook': {H}, 'synchronization': {'path': '/sync'}                      | synchronization",
+                "'type': 'WEBHOOK', 'webhook': {H}, 'restart': {'url': 'http://deployer/{node}'}              | restart",
+                "'type': 'WEBHOOK', 'webhook': {H, 'primary': 'mail-9'}                                       | webhook.primary",
+                "'type': 'WEBHOOK', 'webhook': {H, 'timeout': '6s'}                                           | webhook.timeout",
+                "'type': 'WEBHOOK', 'webhook': {H, 'verify': 'http://me:it@node/'}                            | webhook.verify",
+                "'type': 'WEBHOOK', 'webhook': {H, 'rejoin': 'http:node'}                                     | webhook.rejoin",
+                "'type': 'WEBHOOK', 'webhook': {H, 'hooks': [{'name': 'a', 'url': 'http://a/?x', 'when': 'AFTER'}]} | webhook.hooks[0].url",
+                "'type': 'WEBHOOK', 'webhook': {'fence': 'http://{node', 'promote': 'http://a/'}              | webhook.fence",
+                "'type': 'WEBHOOK', 'webhook': {'promote': 'http://a/'}                                       | webhook.fence",
+                "'spares': {}, 'type': 'WEBHOOK', 'webhook': {H}                                              | webhook.rejoin",
+                "'spares': {}, 'type': 'WEBHOOK', 'webhook': {'promote': 'http://a/', 'primary': 'mail-1'}    | webhook.primary",
+                "'spares': {}, 'type': 'WEBHOOK', 'webhook': {'promote': 'http://a/', 'flapping': {'limit': 1}} | webhook.flapping",
+                "'spares': {}, 'type': 'WEBHOOK', 'webhook': {'promote': 'http://a/', 'timeout': '6s'}        | webhook.timeout"
             })
     void reportsInvalidField(String settings, String field) {
-        assertThat(check("{" + settings.replace("H", HOOKS) + ", " + NODES + "}"))
+        assertThat(check("{" + settings.replace("{H", "{" + HOOKS) + ", " + NODES + "}"))
                 .extracting(FieldError::field)
                 .containsExactly(field);
     }
@@ -69,27 +67,26 @@ class WebhookValidatorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "'webhook': {H}",
-                "'webhook': {H, 'primary': 'mail-2'}, 'routes': [{'host': 'mail.example.com'}]",
-                "'webhook': {H, 'verify': 'https://{address}/ready', 'rejoin': 'http://{address}/standby', 'timeout': '1s'}",
-                "'webhook': {H, 'rejoin': 'http://a/'}, 'spares': {}, 'restart': {'url': 'http://deployer/{node}'}, 'synchronization': {'path': '/sync'}",
-                "'webhook': {'promote': 'http://{address}/active'}, 'redundancy': 'N_PLUS_ONE'"
+                "'type': 'WEBHOOK', 'webhook': {H}",
+                "'type': 'WEBHOOK', 'webhook': {H, 'primary': 'mail-2'}, 'routes': [{'host': 'mail.example.com'}]",
+                "'type': 'WEBHOOK', 'webhook': {H, 'verify': 'https://{address}/ready', 'rejoin': 'http://{address}/standby', 'timeout': '1s'}",
+                "'type': 'WEBHOOK', 'webhook': {H, 'rejoin': 'http://a/'}, 'spares': {}, 'restart': {'url': 'http://deployer/{node}'}, 'synchronization': {'path': '/sync'}",
+                "'type': 'WEBHOOK', 'webhook': {'promote': 'http://{address}/active'}, 'spares': {}"
             })
     void acceptsValidDeclaration(String settings) {
-        assertThat(check("{" + settings.replace("H", HOOKS) + ", " + NODES + "}"))
+        assertThat(check("{" + settings.replace("{H", "{" + HOOKS) + ", " + NODES + "}"))
                 .isEmpty();
     }
 
     @Test
-    void rejectsWebhookCombinedWithPostgresqlOrAgents() {
-        assertThat(check("{'webhook': {" + HOOKS + "}, 'postgresql': {}, " + NODES + "}"))
-                .extracting(FieldError::field)
-                .contains("webhook");
-        assertThat(check("{'webhook': {" + HOOKS + "}, "
+    void rejectsAgents() {
+        assertThat(check("{'type': 'WEBHOOK', 'webhook': {" + HOOKS + "}, "
                         + NODES.replace("'10.0.0.1:25'", "'10.0.0.1:25', 'agent': '10.0.0.1:8008'") + "}"))
                 .extracting(FieldError::field)
                 .containsExactly("nodes[0].agent");
-        assertThat(declaration("{'webhook': {" + HOOKS + "}}").redundancy()).isEqualTo(Redundancy.ACTIVE_PASSIVE);
+        assertThat(declaration("{'type': 'WEBHOOK', 'webhook': {" + HOOKS + "}}")
+                        .redundancy())
+                .isEqualTo(Redundancy.ACTIVE_PASSIVE);
     }
 
     /**
@@ -100,20 +97,21 @@ class WebhookValidatorTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "'webhook': {H}                | 'webhook': {H}, 'spares': {} | redundancy",
-                "'webhook': {H}, 'spares': {}  | 'webhook': {H}               | redundancy",
-                "'webhook': {H}                | 'redundancy': 'ACTIVE_ACTIVE' | webhook",
-                "'spares': {}                  | 'webhook': {H}               | webhook",
-                "'spares': {}                  | 'webhook': {H}, 'spares': {} | ",
-                "'webhook': {H}, 'spares': {}  | 'spares': {}                 | "
+                "'type': 'WEBHOOK', 'webhook': {H}                | 'type': 'WEBHOOK', 'webhook': {H}, 'spares': {} | spares",
+                "'type': 'WEBHOOK', 'webhook': {H}, 'spares': {}  | 'type': 'WEBHOOK', 'webhook': {H}               | spares",
+                "'type': 'WEBHOOK', 'webhook': {H}                | 'type': 'HTTP' | type",
+                "'spares': {}                  | 'type': 'WEBHOOK', 'webhook': {H}               | type",
+                "'spares': {}                  | 'type': 'WEBHOOK', 'webhook': {H}, 'spares': {} | ",
+                "'type': 'WEBHOOK', 'webhook': {H}, 'spares': {}  | 'spares': {}                 | "
             })
     void allowsAddingOrRemovingWebhookOnlyInClusterWithSpares(String present, String declared, @Nullable String field) {
-        ClusterSettings settings =
-                declaration("{" + present.replace("H", HOOKS) + "}").toSettings();
+        ClusterSpec settings =
+                declaration("{" + present.replace("{H", "{" + HOOKS) + "}").withIdAndNodes(Optional.empty(), List.of());
         ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
                 new Cluster(MAIL, settings, new Revision(1)), List.of(), List.of(), Optional.empty());
         Violations violations = new Violations();
-        PrimaryValidator.check(clusterSnapshot, declaration("{" + declared.replace("H", HOOKS) + "}"), violations);
+        PrimaryValidator.check(
+                clusterSnapshot, declaration("{" + declared.replace("{H", "{" + HOOKS) + "}"), violations);
         assertThat(violations.all())
                 .extracting(FieldError::field)
                 .isEqualTo(Stream.ofNullable(field).toList());
@@ -122,23 +120,24 @@ class WebhookValidatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "'spares': {}, "})
     void resolvesMaskedSecretOnlyForSameServers(String spares) {
-        ClusterSettings stored = declaration(
-                        "{" + spares + "'webhook': {" + HOOKS + ", 'authorization': 'Bearer it', 'hooks':"
+        ClusterSpec stored = declaration(
+                        "{" + spares + "'type': 'WEBHOOK', 'webhook': {" + HOOKS
+                                + ", 'authorization': 'Bearer it', 'hooks':"
                                 + " [{'name': 'ask', 'url': 'http://hooks/a', 'when': 'BEFORE', 'authorization': 'Bearer that'}]}}")
-                .toSettings();
-        Optional<WebhookSettings> masked = SecretFields.map(stored.webhook(), _ -> Secret.MASK);
+                .withIdAndNodes(Optional.empty(), List.of());
+        Optional<WebhookSettings> masked = SecretFields.map(stored.webhooks(), _ -> Secret.MASK);
 
         Violations none = new Violations();
-        assertThat(SecretFields.keep(masked.orElseThrow(), stored.webhook(), none::add))
-                .isEqualTo(stored.webhook().orElseThrow());
+        assertThat(SecretFields.keep(masked.orElseThrow(), stored.webhooks(), none::add))
+                .isEqualTo(stored.webhooks().orElseThrow());
         assertThat(none.all()).isEmpty();
 
         Violations elsewhere = new Violations();
         WebhookSettings moved = declaration(
-                        "{'webhook': {'fence': 'http://evil/{node}', 'promote': 'http://{address}/active', 'authorization': '***'}}")
-                .webhook()
+                        "{'type': 'WEBHOOK', 'webhook': {'fence': 'http://evil/{node}', 'promote': 'http://{address}/active', 'authorization': '***'}}")
+                .webhooks()
                 .orElseThrow();
-        SecretFields.keep(moved, stored.webhook(), elsewhere::add);
+        SecretFields.keep(moved, stored.webhooks(), elsewhere::add);
         assertThat(elsewhere.all()).extracting(FieldError::field).containsExactly("authorization");
     }
 
@@ -149,7 +148,7 @@ class WebhookValidatorTest {
         return violations.all();
     }
 
-    private static ClusterDeclaration declaration(String document) {
-        return HoldfastJson.jsonMapper().readValue(document.replace('\'', '"'), ClusterDeclaration.class);
+    private static ClusterSpec declaration(String document) {
+        return HoldfastJson.jsonMapper().readValue(document.replace('\'', '"'), ClusterSpec.class);
     }
 }

@@ -7,6 +7,7 @@ import static dev.holdfast.model.StoreFixtures.region;
 import static dev.holdfast.region.store.RegionFixtures.evacuation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
@@ -213,7 +214,8 @@ class AutoscalerTest {
             RegionPreference order = new RegionPreference(RegionPolicy.PRIORITY, List.of(US, EU, ap), Map.of());
             change.put(new Cluster(
                     SHOP,
-                    cluster.settings().toBuilder()
+                    StoreFixtures.httpSpec(cluster)
+                            .with()
                             .balancing(Balancing.DEFAULT.with(order))
                             .build(),
                     cluster.version()));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.gateway.GatewayTrafficView;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.replication.PrimariesApi;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.ObserverId;
@@ -284,8 +285,8 @@ class EvacuationReconcilerTest {
             Cluster shop = change.cluster(SHOP).orElseThrow();
             Limits limits = new Limits(
                     Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(100));
-            return change.put(
-                    new Cluster(SHOP, shop.settings().toBuilder().limits(limits).build(), shop.version()));
+            return change.put(new Cluster(
+                    SHOP, StoreFixtures.httpSpec(shop).with().limits(limits).build(), shop.version()));
         });
         gateways =
                 Map.of("1", () -> trafficReport("ap"), "2", () -> trafficReport("eu"), "3", () -> trafficReport("us"));

@@ -5,12 +5,13 @@ import static dev.holdfast.model.StoreFixtures.healthy;
 import static dev.holdfast.model.StoreFixtures.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Limits;
@@ -32,7 +33,8 @@ class RegionLoadsTest {
     private static final RegionId US = new RegionId("us");
 
     private static RegionLoads loads(RegionPolicy policy, String... serving) {
-        ClusterSettings settings = cluster("shop").settings().toBuilder()
+        HttpClusterSpec settings = StoreFixtures.httpSpec(cluster("shop"))
+                .with()
                 .balancing(Balancing.DEFAULT.with(new RegionPreference(policy, List.of(EU, US, AP), Map.of())))
                 .limits(new Limits(
                         Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(300)))

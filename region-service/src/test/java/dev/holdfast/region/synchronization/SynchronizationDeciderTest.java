@@ -2,7 +2,6 @@ package dev.holdfast.region.synchronization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
@@ -13,7 +12,7 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.traffic.NodeTls;
@@ -29,9 +28,9 @@ import org.junit.jupiter.api.Test;
 
 class SynchronizationDeciderTest {
 
-    private static final ClusterSettings PLAIN = settings("{}");
+    private static final ClusterSpec PLAIN = settings("{}");
 
-    private static final ClusterSettings HOOKED = settings("{\"synchronization\": {\"path\": \"/ready\"}}");
+    private static final ClusterSpec HOOKED = settings("{\"synchronization\": {\"path\": \"/ready\"}}");
 
     private static final Node JOINING = new Node(
             new NodeId("n1"),
@@ -62,7 +61,7 @@ class SynchronizationDeciderTest {
 
     @Test
     void healthyPostgresNodeJoinsWithoutHook() {
-        assertThat(JoiningNode.of(JOINING, settings("{\"postgresql\": {}}"), health(HealthStatus.HEALTHY, 1)))
+        assertThat(JoiningNode.of(JOINING, settings("{\"type\": \"POSTGRESQL\"}"), health(HealthStatus.HEALTHY, 1)))
                 .hasValueSatisfying(joining -> assertThat(joining.hookRequest()).isEmpty());
     }
 
@@ -136,15 +135,13 @@ class SynchronizationDeciderTest {
         return joining(settings(declaration), 1).hookRequest().orElseThrow();
     }
 
-    private static JoiningNode joining(ClusterSettings settings, long incarnation) {
+    private static JoiningNode joining(ClusterSpec settings, long incarnation) {
         return JoiningNode.of(JOINING, settings, health(HealthStatus.HEALTHY, incarnation))
                 .orElseThrow();
     }
 
-    private static ClusterSettings settings(String declaration) {
-        return HoldfastJson.jsonMapper()
-                .readValue(declaration, ClusterDeclaration.class)
-                .toSettings();
+    private static ClusterSpec settings(String declaration) {
+        return HoldfastJson.jsonMapper().readValue(declaration, ClusterSpec.class);
     }
 
     private static Optional<NodeHealth> health(HealthStatus status, long incarnation) {

@@ -22,11 +22,11 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import tools.jackson.databind.JsonNode;
 
-/** Tests the declaration of {@code postgresql.backup}. Every secret in this test contains {@code SECRET}. */
+/** Tests the declaration of {@code backup}. Every secret in this test contains {@code SECRET}. */
 class BackupDeclarationApiTest extends ApiTest {
 
     private static final String PATH = "/api/v1/clusters/orders";
-    private static final String FIELD = "postgresql.backup.";
+    private static final String FIELD = "backup.";
     private static final String KEY = "SECRET-encryption-key";
     private static final String S3 = """
             {"repository": {"encryptionKey": "SECRET-encryption-key", "s3": {"endpoint": "https://s3.example.com",
@@ -42,12 +42,12 @@ class BackupDeclarationApiTest extends ApiTest {
     }
 
     private MockMvcTester.MockMvcRequestBuilder patchBackup(String patch) {
-        return patch(PATH, "{\"postgresql\": {\"backup\": " + patch + "}}");
+        return patch(PATH, "{\"type\": \"POSTGRESQL\", \"backup\": " + patch + "}");
     }
 
     private Optional<BackupSettings> stored() {
         return store.read(view ->
-                view.cluster(new ClusterId("orders")).orElseThrow().settings().backup());
+                view.cluster(new ClusterId("orders")).orElseThrow().spec().backup());
     }
 
     private void assertStoredSecrets(String encryptionKey, String secretAccessKey) {
@@ -61,9 +61,9 @@ class BackupDeclarationApiTest extends ApiTest {
         assertThat(expectSuccess(put(PATH, declaration("{\"repository\": {\"directory\": \"/mnt/backups\"}}"))))
                 .bodyJson()
                 .isLenientlyEqualTo("""
-                        {"spec": {"postgresql": {"bootstrap": "INITDB", "backup": {"engine": "PGBACKREST",
+                        {"spec": {"type": "POSTGRESQL", "bootstrap": "INITDB", "backup": {"engine": "PGBACKREST",
                           "schedule": {"full": "0 1 * * 0", "differential": "0 1 * * 1-6", "timeZone": "UTC"},
-                          "retention": {}}}}}""");
+                          "retention": {}}}}""");
     }
 
     @Test
@@ -139,7 +139,7 @@ class BackupDeclarationApiTest extends ApiTest {
         String both = "{\"repository\": %s, \"secondRepository\": %s}";
         expectSuccess(put(PATH, declaration(both.formatted(azure, gcs))));
         BackupSettings before = stored().orElseThrow();
-        JsonNode masked = HoldfastJson.jsonMapper().readTree(body(get(PATH))).at("/spec/postgresql/backup");
+        JsonNode masked = HoldfastJson.jsonMapper().readTree(body(get(PATH))).at("/spec/backup");
 
         expectSuccess(put(PATH, declaration(both.formatted(masked.get("secondRepository"), masked.get("repository")))));
 
@@ -163,7 +163,7 @@ class BackupDeclarationApiTest extends ApiTest {
     void rejectsStanzaOfAnotherCluster() {
         expectSuccess(put(PATH, declaration(S3)));
         String backup = S3.replace("{\"repository", "{\"pgbackrest\": {\"stanza\": \"STANZA\"}, \"repository");
-        String copy = "{\"postgresql\": {\"backup\": " + backup + "}}";
+        String copy = "{\"type\": \"POSTGRESQL\", \"backup\": " + backup + "}";
 
         MvcTestResult rejected =
                 put("/api/v1/clusters/copy", copy.replace("STANZA", "orders")).exchange();
@@ -251,11 +251,11 @@ class BackupDeclarationApiTest extends ApiTest {
     void reservesArchivingParametersExceptTheTimeout() {
         expectSuccess(put(PATH, declaration(S3)));
 
-        expectSuccess(patch(PATH, "{\"postgresql\": {\"parameters\": {\"archive_timeout\": \"10s\"}}}"));
+        expectSuccess(patch(PATH, "{\"type\": \"POSTGRESQL\", \"parameters\": {\"archive_timeout\": \"10s\"}}"));
         expectProblem(
-                patch(PATH, "{\"postgresql\": {\"parameters\": {\"archive_command\": \"true\"}}}"),
+                patch(PATH, "{\"type\": \"POSTGRESQL\", \"parameters\": {\"archive_command\": \"true\"}}"),
                 422,
                 "validation-failed",
-                "postgresql.parameters.archive_command");
+                "parameters.archive_command");
     }
 }

@@ -14,6 +14,7 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.region.ApiTest;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,9 @@ class ClustersApiTest extends ApiTest {
     private Optional<String> hookSecret() {
         return store.<Optional<Cluster>>read(view -> view.cluster(new ClusterId("shop")))
                 .orElseThrow()
-                .settings()
+                .spec()
+                .as(HttpClusterSpec.class)
+                .orElseThrow()
                 .restart()
                 .flatMap(RestartHook::authorization)
                 .map(Secret::reveal);

@@ -28,7 +28,7 @@ final class DocumentFuzzer {
             new SeedDocument("/api/v1/regions/eu", """
                     {"displayName": "Europe", "zones": ["a", "b"], "labels": {"provider": "own"}}"""),
             new SeedDocument("/api/v1/clusters/shop", """
-                    {"id": "shop", "redundancy": "ACTIVE_ACTIVE",
+                    {"id": "shop", "type": "HTTP",
                      "routes": [{"host": "shop.example.com", "pathPrefix": "/"}, {"host": "*.example.org", "nodes": {"version": "v2"}}],
                      "check": {"type": "HTTP", "path": "/health", "expectedStatus": "200-299", "port": 9000,
                                "tlsVerify": true, "interval": "1s", "timeout": "500ms", "rise": 2, "fall": 3, "jitter": 0.1},
@@ -44,9 +44,9 @@ final class DocumentFuzzer {
                         "labels": {"tier": "gold"}, "adminState": "ENABLED"},
                        {"id": "shop-2", "region": "eu", "zone": "b", "address": "[fd00::2]:8080"}]}"""),
             new SeedDocument("/api/v1/clusters/orders", """
-                    {"id": "orders", "redundancy": "ACTIVE_PASSIVE",
+                    {"id": "orders",
                      "check": {"type": "POSTGRESQL", "interval": "250ms", "timeout": "200ms"},
-                     "postgresql": {
+                     "type": "POSTGRESQL",
                        "failover": {"durability": "QUORUM", "synchronousStandbys": 1, "onCrash": "FAIL_OVER",
                                     "maximumLagOnFailover": 1048576,
                                     "timing": {"freshness": "1s", "fence": "10s", "promote": "10s", "verify": "10s",
@@ -62,7 +62,7 @@ final class DocumentFuzzer {
                                   "schedule": {"full": "0 1 * * 0", "verification": "@daily", "timeZone": "UTC"},
                                   "retention": {"fullBackups": 2}, "parallelism": 2},
                        "listeners": {"readWrite": 5000, "readOnly": 5001, "holdTimeout": "30s", "connectTimeout": "1s",
-                                     "idleTimeout": "0s", "maxConnections": 1000, "maximumLag": 16777216}},
+                                     "idleTimeout": "0s", "maxConnections": 1000, "maximumLag": 16777216},
                      "nodes": [
                        {"id": "pg-1", "region": "eu", "zone": "a", "address": "10.0.0.1:5432", "agent": "10.0.0.1:8008",
                         "priority": 100, "nofailover": false, "adminState": "ENABLED"},
@@ -70,7 +70,7 @@ final class DocumentFuzzer {
                        {"id": "pg-3", "region": "eu", "zone": "b", "address": "10.0.0.3:5432", "agent": "10.0.0.3:8008"}]}"""),
             new SeedDocument("/api/v1/clusters/mail", """
                     {"id": "mail", "check": {"type": "TCP"}, "routes": [{"host": "mail.example.org"}],
-                     "webhook": {"fence": "http://10.0.0.1:9900/fence/{node}", "promote": "http://{address}/promote",
+                     "type": "WEBHOOK", "webhook": {"fence": "http://10.0.0.1:9900/fence/{node}", "promote": "http://{address}/promote",
                                  "verify": "http://{address}/verify", "rejoin": "http://{address}/rejoin",
                                  "primary": "mail-2", "timeout": "5s", "authorization": "Bearer it",
                                  "timing": {"fence": "10s"}, "flapping": {"limit": 3},
@@ -79,7 +79,7 @@ final class DocumentFuzzer {
                        {"id": "mail-1", "region": "eu", "zone": "a", "address": "10.0.0.1:25", "priority": 100},
                        {"id": "mail-2", "region": "eu", "zone": "b", "address": "10.0.0.2:25", "nofailover": true}]}"""),
             new SeedDocument("/api/v1/clusters/web", """
-                    {"id": "web", "redundancy": "N_PLUS_ONE", "spares": {"required": 1, "stabilization": "1m"},
+                    {"id": "web", "spares": {"required": 1, "stabilization": "1m"},
                      "nodes": [
                        {"id": "web-1", "region": "eu", "zone": "a", "address": "10.0.0.1:81"},
                        {"id": "web-2", "region": "eu", "zone": "b", "address": "10.0.0.2:81", "spare": true}]}"""),
@@ -286,7 +286,8 @@ final class DocumentFuzzer {
             }
             case 2 ->
                 object.set(
-                        pick(List.of("labels", "zones", "nodes", "routes", "check", "postgresql", "agent")), value(0));
+                        pick(List.of("labels", "zones", "nodes", "routes", "check", "type", "failover", "agent")),
+                        value(0));
             case 3 -> {
                 if (object.get("nodes") instanceof ArrayNode nodes && !nodes.isEmpty()) {
                     nodes.add(nodes.get(random.nextInt(nodes.size())).deepCopy());

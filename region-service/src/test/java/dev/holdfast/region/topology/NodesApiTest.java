@@ -33,7 +33,7 @@ class NodesApiTest extends ApiTest {
     @Test
     void showsWhetherNodeOfNPlusOneClusterIsSpare() {
         expectSuccess(put("/api/v1/clusters/pool", """
-                {"redundancy": "N_PLUS_ONE", "nodes": [
+                {"spares": {}, "nodes": [
                   {"id": "pool-1", "region": "eu", "zone": "a", "address": "10.0.1.1:80"},
                   {"id": "pool-2", "region": "eu", "zone": "a", "address": "10.0.1.2:80", "spare": true}]}"""));
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.secret.Secret;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.region.ApiTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
-/** Tests the declaration of {@code postgresql.poolers}. */
+/** Tests the declaration of {@code poolers}. */
 class PoolerDeclarationApiTest extends ApiTest {
 
     private static final String PATH = "/api/v1/clusters/orders";
@@ -27,7 +27,7 @@ class PoolerDeclarationApiTest extends ApiTest {
     }
 
     private MockMvcTester.MockMvcRequestBuilder patchPoolers(String poolers) {
-        return patch(PATH, ("{'postgresql': {'poolers': [" + poolers + "]}}").replace("'", "\""));
+        return patch(PATH, ("{'type': 'POSTGRESQL', 'poolers': [" + poolers + "]}").replace("'", "\""));
     }
 
     @Test
@@ -35,14 +35,12 @@ class PoolerDeclarationApiTest extends ApiTest {
         expectSuccess(patchPoolers(POOLER.replace("SECRET", "SECRET-2")));
         expectSuccess(patchPoolers(POOLER.replace("SECRET", "***").replace("app", "other")));
 
-        ClusterSettings stored = store.read(
-                view -> view.cluster(new ClusterId("orders")).orElseThrow().settings());
+        ClusterSpec stored = store.read(
+                view -> view.cluster(new ClusterId("orders")).orElseThrow().spec());
         assertThat(stored.poolers().getFirst().password()).contains(Secret.of("SECRET-2"));
         assertThat(stored.toString()).doesNotContain("SECRET");
         assertThat(body(get(PATH))).contains("\"password\":\"***\"").doesNotContain("SECRET");
-        assertThat(body(get("/api/v1/journal")))
-                .contains("postgresql.poolers[0].password")
-                .doesNotContain("SECRET");
+        assertThat(body(get("/api/v1/journal"))).contains("poolers[0].password").doesNotContain("SECRET");
     }
 
     @ParameterizedTest
@@ -57,22 +55,18 @@ class PoolerDeclarationApiTest extends ApiTest {
             ['app']                    | ['app'], 'tls': {'ca': 'x'} | tls.ca
             """)
     void rejectsInvalidField(String valid, String invalid, String field) {
-        expectProblem(
-                patchPoolers(POOLER.replace(valid, invalid)),
-                422,
-                "validation-failed",
-                "postgresql.poolers[0]." + field);
+        expectProblem(patchPoolers(POOLER.replace(valid, invalid)), 422, "validation-failed", "poolers[0]." + field);
     }
 
     @Test
     void rejectsNullAndDuplicateEntries() {
-        expectProblem(patchPoolers("null"), 422, "validation-failed", "postgresql.poolers[0]");
-        expectProblem(patchPoolers(POOLER + "," + POOLER), 422, "validation-failed", "postgresql.poolers[1].address");
+        expectProblem(patchPoolers("null"), 422, "validation-failed", "poolers[0]");
+        expectProblem(patchPoolers(POOLER + "," + POOLER), 422, "validation-failed", "poolers[1].address");
     }
 
     @Test
     void requiresTheReadWriteListener() {
         expectProblem(
-                patch(PATH, "{\"postgresql\": {\"listeners\": null}}"), 422, "validation-failed", "postgresql.poolers");
+                patch(PATH, "{\"type\": \"POSTGRESQL\", \"listeners\": null}"), 422, "validation-failed", "poolers");
     }
 }

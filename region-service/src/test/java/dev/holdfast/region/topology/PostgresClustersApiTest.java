@@ -3,6 +3,7 @@ package dev.holdfast.region.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.hook.FailoverHook;
 import dev.holdfast.model.id.ClusterId;
@@ -13,6 +14,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.region.ApiTest;
 import java.time.Instant;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.web.servlet.assertj.MockMvcTester.MockMvcRequestBuilder;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
+import tools.jackson.databind.JsonNode;
 
 /** Tests clusters with a primary, using cluster {@code orders} with primary {@code pg-1}. */
 class PostgresClustersApiTest extends ApiTest {
@@ -101,7 +104,7 @@ class PostgresClustersApiTest extends ApiTest {
         expectSuccess(delete("/api/v1/nodes/pg-3"));
 
         MvcTestResult rejected = expectProblem(delete("/api/v1/nodes/pg-2"), 409, "cluster-not-ready", null);
-        assertThat(body(rejected)).contains("postgresql.failover.synchronousStandbys");
+        assertThat(body(rejected)).contains("failover.synchronousStandbys");
 
         expectSuccess(delete(PATH + "?confirm=orders"));
     }
@@ -139,7 +142,7 @@ class PostgresClustersApiTest extends ApiTest {
                 patch(PATH, hook("http://elsewhere/ask", "***")),
                 422,
                 "validation-failed",
-                "postgresql.failover.hooks[0].authorization");
+                "failover.hooks[0].authorization");
         expectSuccess(patch(PATH, hook("http://hooks/other", "Bearer second")));
         assertThat(secret()).isEqualTo("Bearer second");
         assertThat(lastEvent().entry().evidence().toString())
@@ -148,13 +151,13 @@ class PostgresClustersApiTest extends ApiTest {
     }
 
     private static String hook(String url, String authorization) {
-        return "{\"postgresql\": {\"failover\": {\"hooks\": [{\"name\": \"ask\", \"when\": \"BEFORE\", \"url\": \""
-                + url + "\", \"authorization\": \"" + authorization + "\"}]}}}";
+        return "{\"type\": \"POSTGRESQL\", \"failover\": {\"hooks\": [{\"name\": \"ask\", \"when\": \"BEFORE\", \"url\": \""
+                + url + "\", \"authorization\": \"" + authorization + "\"}]}}";
     }
 
     private String secret() {
         return store.<Optional<Cluster>>read(view -> view.cluster(new ClusterId("orders")))
-                .flatMap(cluster -> cluster.settings().failoverPolicy())
+                .flatMap(cluster -> cluster.spec().failoverPolicy())
                 .flatMap(policy -> policy.hook("ask"))
                 .flatMap(FailoverHook::authorization)
                 .map(Secret::reveal)
@@ -163,16 +166,15 @@ class PostgresClustersApiTest extends ApiTest {
 
     @Test
     void storesAndReturnsParameters() {
-        expectSuccess(put(
-                PATH,
-                ORDERS.replace("\"postgresql\": {", "\"postgresql\": {\"parameters\": {\"work_mem\": \"16MB\"}, ")));
+        expectSuccess(
+                put(PATH, ORDERS.replace("\"listeners\"", "\"parameters\": {\"work_mem\": \"16MB\"}, \"listeners\"")));
         assertThat(parameters()).containsExactly(entry("work_mem", "16MB"));
 
-        expectSuccess(patch(PATH, "{\"postgresql\": {\"parameters\": {\"max_connections\": \"200\"}}}"));
+        expectSuccess(patch(PATH, "{\"type\": \"POSTGRESQL\", \"parameters\": {\"max_connections\": \"200\"}}"));
         expectSuccess(patch(PATH, hook("http://hooks/ask", "Bearer first")));
         assertThat(parameters()).containsExactly(entry("max_connections", "200"), entry("work_mem", "16MB"));
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
-                {"spec": {"postgresql": {"parameters": {"max_connections": "200", "work_mem": "16MB"}}}}""");
+                {"spec": {"type": "POSTGRESQL", "parameters": {"max_connections": "200", "work_mem": "16MB"}}}""");
     }
 
     @ParameterizedTest
@@ -184,11 +186,7 @@ class PostgresClustersApiTest extends ApiTest {
                 "selection"
             })
     void consistencyCheckMustBeSingleSelect(String sql) {
-        expectProblem(
-                patch(PATH, verification(sql)),
-                422,
-                "validation-failed",
-                "postgresql.failover.verification.checks[0].sql");
+        expectProblem(patch(PATH, verification(sql)), 422, "validation-failed", "failover.verification.checks[0].sql");
     }
 
     @Test
@@ -196,31 +194,28 @@ class PostgresClustersApiTest extends ApiTest {
         expectSuccess(patch(PATH, verification("SELECT count(*)\\n  FROM orders")));
         expectSuccess(patch(PATH, hook("http://hooks/ask", "Bearer first")));
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
-                {"spec": {"postgresql": {"failover": {"verification": {"timeout": "5s", "checks": [
-                    {"name": "orders-total", "database": "shop", "sql": "SELECT count(*)\\n  FROM orders"}]}}}}}""");
+                {"spec": {"type": "POSTGRESQL", "failover": {"verification": {"timeout": "5s", "checks": [
+                    {"name": "orders-total", "database": "shop", "sql": "SELECT count(*)\\n  FROM orders"}]}}}}""");
     }
 
     private static String verification(String sql) {
-        return "{\"postgresql\": {\"failover\": {\"verification\": {\"checks\": [{\"name\": \"orders-total\","
-                + " \"database\": \"shop\", \"sql\": \"" + sql + "\"}]}}}}";
+        return "{\"type\": \"POSTGRESQL\", \"failover\": {\"verification\": {\"checks\": [{\"name\": \"orders-total\","
+                + " \"database\": \"shop\", \"sql\": \"" + sql + "\"}]}}}";
     }
 
     @Test
     void rejectsParameterManagedByHoldfast() {
-        String field = "postgresql.parameters.primary_conninfo";
-        String bad = "{\"parameters\": {\"primary_conninfo\": \"host=elsewhere\"}";
+        String field = "parameters.primary_conninfo";
+        String bad = "\"parameters\": {\"primary_conninfo\": \"host=elsewhere\"}";
         expectProblem(
-                put(PATH, ORDERS.replace("\"postgresql\": {", "\"postgresql\": " + bad + ", ")),
-                422,
-                "validation-failed",
-                field);
-        expectProblem(patch(PATH, "{\"postgresql\": " + bad + "}}"), 422, "validation-failed", field);
+                put(PATH, ORDERS.replace("\"listeners\"", bad + ", \"listeners\"")), 422, "validation-failed", field);
+        expectProblem(patch(PATH, "{" + bad + "}"), 422, "validation-failed", field);
         assertThat(parameters()).isEmpty();
     }
 
     private Map<String, String> parameters() {
         return store.<Optional<Cluster>>read(view -> view.cluster(new ClusterId("orders")))
-                .flatMap(cluster -> cluster.settings().postgresql())
+                .flatMap(cluster -> cluster.spec().as(PostgresClusterSpec.class))
                 .orElseThrow()
                 .parameters();
     }
@@ -232,11 +227,44 @@ class PostgresClustersApiTest extends ApiTest {
                 put("/api/v1/clusters/shop", ORDERS.replace("pg-", "x-").replace("5000", "5001")),
                 409,
                 "wrong-kind-of-cluster",
-                "postgresql");
-        String plain = ORDERS.replace("\"postgresql\": {\"listeners\": {\"readWrite\": 5000}},", "")
+                "type");
+        String plain = ORDERS.replace("\"type\": \"POSTGRESQL\", \"listeners\": {\"readWrite\": 5000},", "")
                 .replaceAll(", \"agent\": \"[^\"]*\"", "");
-        expectProblem(put(PATH, plain), 409, "wrong-kind-of-cluster", "postgresql");
-        expectProblem(patch(PATH, "{\"postgresql\": null}"), 422, "validation-failed", "redundancy");
+        expectProblem(put(PATH, plain), 409, "wrong-kind-of-cluster", "type");
+        expectProblem(patch(PATH, "{\"type\": null}"), 422, "unknown-field", "listeners");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {"type": "POSTGRESQL", "routes": []} | unknown-field     | routes    | applies only to type HTTP, WEBHOOK
+            {"listeners": {}}                    | unknown-field     | listeners | applies only to type POSTGRESQL
+            {"webhook": {}}                      | unknown-field     | webhook   | applies only to type WEBHOOK
+            {"type": "POSTGRES"}                 | invalid-value     | type      | must be one of HTTP, POSTGRESQL, WEBHOOK
+            {"type": "WEBHOOK"}                  | validation-failed | webhook   | must not be null
+            """)
+    void acceptsOnlyFieldsOfDeclaredType(String declaration, String code, String field, String message) {
+        MvcTestResult response = expectProblem(put("/api/v1/clusters/other", declaration), 422, code, field);
+
+        assertThat(body(response)).contains(message);
+    }
+
+    @Test
+    void returnsNoHttpFields() {
+        JsonNode spec = HoldfastJson.jsonMapper().readTree(body(get(PATH))).required("spec");
+
+        assertThat(spec.propertyNames())
+                .containsExactlyInAnyOrder(
+                        "type",
+                        "id",
+                        "listeners",
+                        "failover",
+                        "parameters",
+                        "bootstrap",
+                        "check",
+                        "drainTimeout",
+                        "nodes");
+        assertThat(spec.required("check").propertyNames())
+                .containsExactlyInAnyOrder("type", "interval", "timeout", "rise", "fall", "jitter");
     }
 
     @Test
@@ -244,18 +272,18 @@ class PostgresClustersApiTest extends ApiTest {
         expectProblem(
                 patch(
                         PATH,
-                        "{\"postgresql\": {\"failover\": {\"durability\": \"ASYNC\","
-                                + " \"timing\": {\"lease\": \"1s\", \"leaseMargin\": \"2s\"}}}}"),
+                        "{\"type\": \"POSTGRESQL\", \"failover\": {\"durability\": \"ASYNC\","
+                                + " \"timing\": {\"lease\": \"1s\", \"leaseMargin\": \"2s\"}}}"),
                 422,
                 "validation-failed",
-                "postgresql.failover.timing.leaseMargin");
+                "failover.timing.leaseMargin");
         expectProblem(
-                patch(PATH, "{\"postgresql\": {\"failover\": {\"synchronousStandbys\": 3}}}"),
+                patch(PATH, "{\"type\": \"POSTGRESQL\", \"failover\": {\"synchronousStandbys\": 3}}"),
                 422,
                 "validation-failed",
-                "postgresql.failover.synchronousStandbys");
+                "failover.synchronousStandbys");
         expectProblem(patch(PATH, "{\"routes\": [{\"host\": \"a.org\"}]}"), 422, "validation-failed", "routes");
-        expectSuccess(patch(PATH, "{\"postgresql\": {\"failover\": {\"synchronousStandbys\": 2}}}"));
+        expectSuccess(patch(PATH, "{\"type\": \"POSTGRESQL\", \"failover\": {\"synchronousStandbys\": 2}}"));
         expectProblem(put("/api/v1/clusters/ledger", ORDERS.replace("pg-", "l-")), 409, "listener-taken", null);
     }
 
@@ -270,7 +298,7 @@ class PostgresClustersApiTest extends ApiTest {
             })
     void rejectsUnsatisfiableFailureDomain(String settings, String reason) {
         assertThat(body(expectProblem(
-                        patchFailureDomain(settings), 422, "validation-failed", "postgresql.failover.failureDomain")))
+                        patchFailureDomain(settings), 422, "validation-failed", "failover.failureDomain")))
                 .contains(reason);
     }
 
@@ -286,7 +314,7 @@ class PostgresClustersApiTest extends ApiTest {
     }
 
     private MockMvcRequestBuilder patchFailureDomain(String settings) {
-        return patch(PATH, "{\"postgresql\": {\"failover\": {\"failureDomain\": " + settings + "}}}");
+        return patch(PATH, "{\"type\": \"POSTGRESQL\", \"failover\": {\"failureDomain\": " + settings + "}}");
     }
 
     @Test

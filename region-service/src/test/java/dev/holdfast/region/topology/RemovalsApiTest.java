@@ -129,10 +129,10 @@ class RemovalsApiTest extends ApiTest {
         declareOrders();
         expectSuccess(patch(ORDERS_PATH, """
                 {"publish": {"dns": {"zone": "example.org", "primary": "orders.example.org"}}}"""));
-        String noListeners = "{\"postgresql\": {\"listeners\": null}}";
+        String noListeners = "{\"type\": \"POSTGRESQL\", \"listeners\": null}";
 
         expectProblem(put(ORDERS_PATH, ORDERS), 409, "last-route", "publish.dns");
-        expectProblem(patch(ORDERS_PATH, noListeners), 409, "last-route", "postgresql.listeners.readWrite");
+        expectProblem(patch(ORDERS_PATH, noListeners), 409, "last-route", "listeners.readWrite");
         expectSuccess(patch(ORDERS_PATH + FORCE, noListeners));
     }
 
@@ -141,14 +141,14 @@ class RemovalsApiTest extends ApiTest {
             null                                    | ends backups to /backups and discards their encryption key
             {"repository": {"directory": "/other"}} | ends backups to /backups
             {"pgbackrest": {"stanza": "main"}}      | leaves the backups in stanza orders for stanza main
-            {"retention": null}                     | resets postgresql.backup.retention
+            {"retention": null}                     | resets backup.retention
             """)
     void losingBackupsNeedsConfirmation(String backup, String effect) {
         declareOrders();
         expectSuccess(patch(ORDERS_PATH, """
-                {"postgresql": {"backup": {"retention": {"fullBackups": 30},
-                  "repository": {"directory": "/backups", "encryptionKey": "0123456789abcdef"}}}}"""));
-        String change = "{\"postgresql\": {\"backup\": " + backup + "}}";
+                {"type": "POSTGRESQL", "backup": {"retention": {"fullBackups": 30},
+                  "repository": {"directory": "/backups", "encryptionKey": "0123456789abcdef"}}}"""));
+        String change = "{\"type\": \"POSTGRESQL\", \"backup\": " + backup + "}";
 
         MvcTestResult result =
                 expectProblem(patch(ORDERS_PATH + FORCE, change), 409, "confirmation-required", "confirm");
@@ -176,10 +176,10 @@ class RemovalsApiTest extends ApiTest {
             String before, String after, @Nullable String stanza, boolean needed) {
         declareOrders();
         expectSuccess(patch(ORDERS_PATH + "?confirm=orders", """
-                {"postgresql": {"backup": {"repository": {"directory": "/backups"}, "retention": %s,
-                  "pgbackrest": %s}}}""".formatted(
+                {"type": "POSTGRESQL", "backup": {"repository": {"directory": "/backups"}, "retention": %s,
+                  "pgbackrest": %s}}""".formatted(
                         before, stanza == null ? "null" : "{\"stanza\": \"" + stanza + "\"}")));
-        String change = "{\"postgresql\": {\"backup\": {\"retention\": " + after + "}}}";
+        String change = "{\"type\": \"POSTGRESQL\", \"backup\": {\"retention\": " + after + "}}";
 
         if (needed) {
             expectProblem(patch(ORDERS_PATH, change), 409, "confirmation-required", "confirm");
@@ -202,7 +202,7 @@ class RemovalsApiTest extends ApiTest {
     void clusterThatNeverServedNeedsNoOverride() {
         expectSuccess(put(ORDERS_PATH, ORDERS));
 
-        expectSuccess(patch(ORDERS_PATH, "{\"postgresql\": {\"listeners\": null}}"));
+        expectSuccess(patch(ORDERS_PATH, "{\"type\": \"POSTGRESQL\", \"listeners\": null}"));
         expectSuccess(delete(ORDERS_PATH));
     }
 

@@ -34,7 +34,7 @@ public record BackupLocation(
     public BackupRepository repository() {
         BackupRepository repository = settings.repositories().get(name());
         if (repository == null) {
-            throw new IllegalStateException("postgresql.backup." + name().field() + " is not declared");
+            throw new IllegalStateException("backup." + name().field() + " is not declared");
         }
         return repository;
     }

@@ -1,10 +1,13 @@
 package dev.holdfast.api.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -12,14 +15,17 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.TypeIdResolver;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.StdSerializer;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -80,6 +86,8 @@ public final class HoldfastJson {
     public static <B extends MapperBuilder<?, B>> B configure(B builder) {
         return builder.addModule(durationModule())
                 .addModule(new SimpleModule("holdfast-secrets").addDeserializer(Secret.class, new SecretReader()))
+                .addMixIn(ClusterSpec.class, NoFallbackType.class)
+                .addHandler(new MissingTypeHandler())
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -124,6 +132,22 @@ public final class HoldfastJson {
         @Override
         public Secret deserialize(JsonParser parser, DeserializationContext context) {
             return Secret.of(context.readValue(parser, String.class));
+        }
+    }
+
+    /** Jackson would also use the default subtype for an unknown type, and so read it as a different kind. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    private interface NoFallbackType {}
+
+    /** Uses the default subtype only for a document that names no type. */
+    private static final class MissingTypeHandler extends DeserializationProblemHandler {
+        @Override
+        public @Nullable JavaType handleMissingTypeId(
+                DeserializationContext context, JavaType base, TypeIdResolver resolver, String message) {
+            JsonTypeInfo info = base.getRawClass().getAnnotation(JsonTypeInfo.class);
+            return info == null || info.defaultImpl() == JsonTypeInfo.class
+                    ? null
+                    : context.constructType(info.defaultImpl());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.api.problem;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -10,10 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotationUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.exc.ValueInstantiationException;
@@ -38,6 +42,7 @@ public final class DocumentProblems {
     public static ProblemException of(JacksonException e) {
         return switch (e) {
             case UnrecognizedPropertyException unknown -> unknownField(unknown);
+            case InvalidTypeIdException invalid when invalid.getTypeId() != null -> unknownType(invalid);
             case ValueInstantiationException rejected ->
                 ProblemException.ofField(ProblemCode.INVALID_VALUE, fieldPath(rejected), rejectionMessage(rejected));
             case MismatchedInputException mismatch ->
@@ -54,7 +59,33 @@ public final class DocumentProblems {
         };
     }
 
+    private static ProblemException unknownType(InvalidTypeIdException e) {
+        Class<?> base = e.getBaseType().getRawClass();
+        String field = (e.getPath().isEmpty() ? "" : fieldPath(e) + ".")
+                + base.getAnnotation(JsonTypeInfo.class).property();
+        return ProblemException.ofField(
+                ProblemCode.INVALID_VALUE,
+                field,
+                "must be one of " + join(subtypes(base).map(JsonSubTypes.Type::name)));
+    }
+
+    /** Returns the subtypes that the nearest annotated supertype lists; none if the type is not polymorphic. */
+    private static Stream<JsonSubTypes.Type> subtypes(Class<?> type) {
+        return Stream.ofNullable(AnnotationUtils.findAnnotation(type, JsonSubTypes.class))
+                .flatMap(listed -> Arrays.stream(listed.value()));
+    }
+
     private static ProblemException unknownField(UnrecognizedPropertyException e) {
+        String otherTypes = join(subtypes(e.getReferringClass())
+                .filter(subtype -> Arrays.stream(subtype.value().getRecordComponents())
+                        .anyMatch(field -> field.getName().equals(e.getPropertyName())))
+                .map(JsonSubTypes.Type::name));
+        if (!otherTypes.isEmpty()) {
+            return ProblemException.ofField(
+                    ProblemCode.UNKNOWN_FIELD,
+                    fieldPath(e),
+                    "applies only to type " + otherTypes + "; change the type, or remove this field");
+        }
         Collection<Object> fields = e.getKnownPropertyIds();
         String known = fields == null || fields.isEmpty()
                 ? "no fields are allowed here"

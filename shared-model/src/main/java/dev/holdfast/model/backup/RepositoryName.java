@@ -11,7 +11,7 @@ public enum RepositoryName {
         this.field = field;
     }
 
-    /** Returns the field of {@code postgresql.backup} that declares this repository. */
+    /** Returns the field of {@code backup} that declares this repository. */
     public String field() {
         return field;
     }

@@ -69,18 +69,25 @@ import org.hibernate.validator.constraints.time.DurationMin;
 public record HealthCheck(
         CheckType type,
 
-        @Size(max = 2048)
-        @Pattern(regexp = "/[\\x21-\\x7e]*", message = "must start with a slash and must not contain spaces")
-        String path,
+        Optional<
+                        @Size(max = 2048)
+                        @Pattern(
+                                regexp = "/[\\x21-\\x7e]*",
+                                message = "must start with a slash and must not contain spaces")
+                        String>
+                path,
 
-        @Size(max = 200)
-        @Pattern(
-                regexp = "[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*",
-                message = "must be statuses and ranges, such as \"200\", \"200-299\" or \"200,301-302\"")
-        String expectedStatus,
+        Optional<
+                        @Size(max = 200)
+                        @Pattern(
+                                regexp = "[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*",
+                                message =
+                                        "must be statuses and ranges, such as \"200\", \"200-299\" or \"200,301-302\"")
+                        String>
+                expectedStatus,
 
         Optional<@Min(1) @Max(65_535) Integer> port,
-        Boolean tlsVerify,
+        Optional<Boolean> tlsVerify,
         @DurationMin(millis = 50) @DurationMax(hours = 1) Duration interval,
         Optional<@DurationMin(millis = 50) @DurationMax(hours = 1) Duration> fastInterval,
         @DurationMin(millis = 10) @DurationMax(minutes = 1) Duration timeout,
@@ -109,6 +116,9 @@ public record HealthCheck(
         Map<RegionId, @NotNull @Valid RegionalCheck> regions)
         implements HealthCheckBuilder.With {
 
+    private static final String DEFAULT_PATH = "/";
+    private static final String DEFAULT_EXPECTED_STATUS = "200-299";
+
     /** PostgreSQL forks a process for each check, so a healthy server should receive only a few checks per second. */
     private static final Duration POSTGRES_FAST_INTERVAL = Duration.ofMillis(250);
 
@@ -118,9 +128,9 @@ public record HealthCheck(
 
     public HealthCheck {
         type = requireNonNullElse(type, CheckType.HTTP);
-        path = requireNonNullElse(path, "/");
-        expectedStatus = requireNonNullElse(expectedStatus, "200-299");
-        tlsVerify = requireNonNullElse(tlsVerify, true);
+        path = defaultIf(type.isHttp(), path, DEFAULT_PATH);
+        expectedStatus = defaultIf(type.isHttp(), expectedStatus, DEFAULT_EXPECTED_STATUS);
+        tlsVerify = defaultIf(usesTls(type, grpc) || postgresql.isPresent(), tlsVerify, true);
         boolean quick = type == CheckType.POSTGRESQL && postgresql.isEmpty();
         interval = requireNonNullElse(interval, Duration.ofSeconds(1));
         timeout = requireNonNullElse(timeout, quick ? Duration.ofMillis(200) : Duration.ofMillis(500));
@@ -146,10 +156,10 @@ public record HealthCheck(
             Double jitter) {
         this(
                 type,
-                path,
-                expectedStatus,
+                Optional.ofNullable(path),
+                Optional.ofNullable(expectedStatus),
                 port,
-                tlsVerify,
+                Optional.ofNullable(tlsVerify),
                 interval,
                 fastInterval,
                 timeout,
@@ -195,6 +205,25 @@ public record HealthCheck(
 
     /** Returns whether the check connects over TLS. */
     public boolean usesTls() {
+        return usesTls(type, grpc);
+    }
+
+    /** Returns the path of HTTP requests, which is {@code /} for a check of another type. */
+    public String requestPath() {
+        return path.orElse(DEFAULT_PATH);
+    }
+
+    /** Returns whether a connection over TLS requires a trusted certificate. */
+    public boolean verifiesTls() {
+        return tlsVerify.orElse(true);
+    }
+
+    /** Fills in the default where the field applies. Elsewhere it removes the default, which a change of type leaves. */
+    private static <T> Optional<T> defaultIf(boolean applies, Optional<T> declared, T fallback) {
+        return applies ? declared.or(() -> Optional.of(fallback)) : declared.filter(value -> !value.equals(fallback));
+    }
+
+    private static boolean usesTls(CheckType type, Optional<GrpcCheck> grpc) {
         return type == CheckType.HTTPS
                 || type == CheckType.TLS
                 || (type == CheckType.GRPC && grpc.orElse(GrpcCheck.DEFAULT).tls());

@@ -14,6 +14,7 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterDependencies;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.Route;
@@ -67,7 +68,7 @@ public record ClusterState(
 
     private List<ClusterId> dependenciesOf(ClusterId id) {
         return cluster(id)
-                .map(snapshot -> snapshot.cluster().settings().check().dependsOn())
+                .map(snapshot -> snapshot.cluster().spec().check().dependsOn())
                 .orElse(List.of());
     }
 
@@ -144,7 +145,7 @@ public record ClusterState(
          * Returns the role of the node. Until a primary is known, all nodes of an active-passive cluster are standbys.
          */
         public NodeRole roleOf(NodeId node) {
-            return switch (cluster.settings().redundancy()) {
+            return switch (cluster.spec().redundancy()) {
                 case ACTIVE_ACTIVE -> NodeRole.ACTIVE;
                 case ACTIVE_PASSIVE -> primary.map(known -> known.roleOf(node)).orElse(NodeRole.STANDBY);
                 case N_PLUS_ONE ->
@@ -156,7 +157,7 @@ public record ClusterState(
 
         /** Returns whether the node is a spare that is not activated. */
         public boolean isInactiveSpare(Node node) {
-            return cluster.settings().redundancy() == Redundancy.N_PLUS_ONE
+            return cluster.spec().redundancy() == Redundancy.N_PLUS_ONE
                     && node.failover().spare()
                     && spares.filter(known -> known.isActive(node.id())).isEmpty();
         }
@@ -175,7 +176,8 @@ public record ClusterState(
          * in a disabled region.
          */
         public boolean isBlockedByRoutingControl(Node node) {
-            boolean takesWrites = cluster.settings().postgresql().isPresent() && roleOf(node.id()) == NodeRole.PRIMARY;
+            boolean takesWrites =
+                    cluster.spec() instanceof PostgresClusterSpec && roleOf(node.id()) == NodeRole.PRIMARY;
             return isInDisabledRegion(node) && !takesWrites;
         }
 
@@ -187,12 +189,12 @@ public record ClusterState(
             if (isBlockedByRoutingControl(node)) {
                 return false;
             }
-            if (cluster.settings().routesToPrimaryOnly()) {
+            if (cluster.spec().routesToPrimaryOnly()) {
                 return primary.map(known -> known.record().primaryState())
                         .filter(state -> state.confirmed() && state.primary().equals(node.id()))
                         .isPresent();
             }
-            return !isInactiveSpare(node) && node.isInService(cluster.settings(), healthOf(node.id()));
+            return !isInactiveSpare(node) && node.isInService(cluster.spec(), healthOf(node.id()));
         }
 
         /** Returns whether traffic is routed to the node. */
@@ -210,9 +212,9 @@ public record ClusterState(
             if (roleOf(node.id()) == NodeRole.PRIMARY) {
                 return verdict.map(NodeHealth::routable).orElse(false);
             }
-            return !cluster.settings().routesToPrimaryOnly()
+            return !cluster.spec().routesToPrimaryOnly()
                     && !isInactiveSpare(node)
-                    && node.takesTraffic(cluster.settings(), verdict);
+                    && node.takesTraffic(cluster.spec(), verdict);
         }
 
         /**
@@ -241,7 +243,7 @@ public record ClusterState(
         }
 
         private Stream<Route> forwardingRoutes() {
-            return cluster.settings().routes().stream()
+            return cluster.spec().routes().stream()
                     .filter(route -> route.response().isEmpty());
         }
 

@@ -7,7 +7,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 /**
  * A group of interchangeable nodes behind common routes.
  *
- * @param version the revision that last changed the cluster's settings or the declaration of one of its nodes
+ * @param spec the declaration without the ID and the nodes, which are resources of their own
+ * @param version the revision that last changed the cluster's spec or the declaration of one of its nodes
  */
 @RecordBuilder
-public record Cluster(ClusterId id, ClusterSettings settings, Revision version) implements ClusterBuilder.With {}
+public record Cluster(ClusterId id, ClusterSpec spec, Revision version) implements ClusterBuilder.With {
+
+    public Cluster {
+        if (spec.id().isPresent() || !spec.nodes().isEmpty()) {
+            throw new IllegalArgumentException("the spec of a stored cluster must have no id and no nodes");
+        }
+    }
+}

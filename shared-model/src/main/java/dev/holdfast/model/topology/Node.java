@@ -50,7 +50,7 @@ public record Node(
      * Returns the synchronization phase. With a hook, each recovery from UNHEALTHY is a new incarnation that must be
      * synchronized again. Without a hook, joining once is sufficient.
      */
-    public NodePhase phase(ClusterSettings settings, Optional<NodeHealth> health) {
+    public NodePhase phase(ClusterSpec settings, Optional<NodeHealth> health) {
         if (synchronizedIn.isEmpty()) {
             return NodePhase.SYNCHRONIZING;
         }
@@ -63,12 +63,12 @@ public record Node(
      * Returns whether the node may receive requests: it is enabled, synchronized, has a positive weight, and the last
      * quorum decision was HEALTHY.
      */
-    public boolean takesTraffic(ClusterSettings settings, Optional<NodeHealth> health) {
+    public boolean takesTraffic(ClusterSpec settings, Optional<NodeHealth> health) {
         return isInService(settings, health) && health.map(NodeHealth::routable).orElse(false);
     }
 
     /** Returns whether the node is enabled, synchronized and has a positive weight, whatever the verdict. */
-    public boolean isInService(ClusterSettings settings, Optional<NodeHealth> health) {
+    public boolean isInService(ClusterSpec settings, Optional<NodeHealth> health) {
         return adminState == AdminState.ENABLED && weight > 0 && phase(settings, health) == NodePhase.SERVING;
     }
 

@@ -30,7 +30,7 @@ class ChartSchemaTest {
     @Test
     void matchesTheDeclarationsOfTheApi() throws IOException {
         define("#/components/schemas/RegionSpec");
-        define("#/components/schemas/ClusterDeclaration");
+        define("#/components/schemas/ClusterSpec");
         define("#/components/schemas/AlertRuleSpec");
         definitions.set("AlertRuleId", convert(api.requiredAt("/components/schemas/AlertRuleView/properties/id")));
         JsonNode schema = JSON.readTree(FILE);

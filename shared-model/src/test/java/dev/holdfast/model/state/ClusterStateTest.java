@@ -12,17 +12,17 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +38,9 @@ import net.jqwik.api.constraints.Size;
 import tools.jackson.databind.json.JsonMapper;
 
 class ClusterStateTest {
+
+    private static final ClusterSpec WEBHOOK = HoldfastJson.yamlMapper()
+            .readValue("{type: WEBHOOK, webhook: {promote: 'http://h/promote'}}", ClusterSpec.class);
 
     private static final JsonMapper JSON = HoldfastJson.jsonMapper();
 
@@ -73,7 +76,8 @@ class ClusterStateTest {
             }
         }
         String json = JSON.writeValueAsString(Map.of("dependsOn", dependsOn));
-        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
+        ClusterSpec settings = HttpClusterSpec.DEFAULT
+                .with()
                 .check(JSON.readValue(json, HealthCheck.class))
                 .build();
         return ClusterState.ClusterSnapshot.of(
@@ -99,11 +103,11 @@ class ClusterStateTest {
                 .isTrue();
         assertThat(orders("hhUH", List.of()).withDisabledRegions(Set.of(EU)).unavailable())
                 .isFalse();
-        assertThat(withPrimary("hH", FailoverPhase.STEADY, Optional.empty())
+        assertThat(withPrimary("hH", FailoverPhase.STEADY, WEBHOOK)
                         .withDisabledRegions(Set.of(EU))
                         .unavailable())
                 .isTrue();
-        assertThat(withPrimary("hH", FailoverPhase.STEADY, Optional.of(PostgresSettings.DEFAULT))
+        assertThat(withPrimary("hH", FailoverPhase.STEADY, PostgresClusterSpec.DEFAULT)
                         .withDisabledRegions(Set.of(EU))
                         .unavailable())
                 .isFalse();
@@ -119,20 +123,15 @@ class ClusterStateTest {
     }
 
     private static boolean withPrimary(String nodes, FailoverPhase phase) {
-        return withPrimary(nodes, phase, Optional.empty()).unavailable();
+        return withPrimary(nodes, phase, WEBHOOK).unavailable();
     }
 
-    private static ClusterState.ClusterSnapshot withPrimary(
-            String nodes, FailoverPhase phase, Optional<PostgresSettings> postgresql) {
+    private static ClusterState.ClusterSnapshot withPrimary(String nodes, FailoverPhase phase, ClusterSpec spec) {
         ClusterState.ClusterSnapshot clusterSnapshot = orders(nodes, List.of());
         PrimaryRecord record = PrimaryRecord.initial(new NodeId("orders-0"), 1, SyncQuorum.NONE, Instant.EPOCH)
                 .transitionTo(phase, Instant.EPOCH, Optional.empty());
-        ClusterSettings settings = clusterSnapshot.cluster().settings().toBuilder()
-                .redundancy(Redundancy.ACTIVE_PASSIVE)
-                .postgresql(postgresql)
-                .build();
         return new ClusterState.ClusterSnapshot(
-                new Cluster(ORDERS, settings, Revision.NONE),
+                new Cluster(ORDERS, spec, Revision.NONE),
                 clusterSnapshot.nodes(),
                 clusterSnapshot.health(),
                 Optional.of(new ClusterPrimary(ORDERS, record, Optional.empty(), Revision.NONE)));

@@ -124,8 +124,14 @@ public final class CompactInstallation implements AutoCloseable {
         control.put(
                 "/api/v1/clusters/" + cluster,
                 JSON.writeValueAsString(Map.of(
-                        "postgresql", Map.of("bootstrap", "RESTORE", "failover", Map.of("durability", "ASYNC")),
-                        "nodes", List.of(nodeDeclaration(cluster, serverPort, agentPort)))));
+                        "type",
+                        "POSTGRESQL",
+                        "bootstrap",
+                        "RESTORE",
+                        "failover",
+                        Map.of("durability", "ASYNC"),
+                        "nodes",
+                        List.of(nodeDeclaration(cluster, serverPort, agentPort)))));
         return serverPort;
     }
 
@@ -150,7 +156,9 @@ public final class CompactInstallation implements AutoCloseable {
         }
         Map<String, Object> settings = new HashMap<>(postgresql);
         settings.put("listeners", Map.of("readWrite", ports.databaseReadWrite()));
-        return JSON.writeValueAsString(Map.of("postgresql", settings, "nodes", nodes));
+        settings.put("type", "POSTGRESQL");
+        settings.put("nodes", nodes);
+        return JSON.writeValueAsString(settings);
     }
 
     private static Map<String, String> nodeDeclaration(String id, int serverPort, int agentPort) {

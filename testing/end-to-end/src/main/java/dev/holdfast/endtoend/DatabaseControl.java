@@ -64,8 +64,8 @@ public final class DatabaseControl {
     public void setDurability(Durability durability, Duration timeout) throws IOException, InterruptedException {
         control.patch(
                 CLUSTER,
-                "{\"postgresql\": {\"failover\": {\"durability\": \"" + durability + "\", \"maximumLagOnFailover\": "
-                        + MAXIMUM_LAG + "}}}");
+                "{\"type\": \"POSTGRESQL\", \"failover\": {\"durability\": \"" + durability
+                        + "\", \"maximumLagOnFailover\": " + MAXIMUM_LAG + "}}");
         await("the declared durability is in effect")
                 .atMost(timeout)
                 .ignoreExceptionsInstanceOf(IOException.class)

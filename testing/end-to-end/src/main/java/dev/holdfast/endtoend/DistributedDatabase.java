@@ -142,7 +142,7 @@ public final class DistributedDatabase implements AutoCloseable {
                 network.innerAddress() + ":" + SERVER_PORT,
                 "agent",
                 network.innerAddress() + ":" + AGENT_PORT)));
-        return Map.of("postgresql", Map.of("listeners", Map.of("readWrite", listener)), "nodes", nodes);
+        return Map.of("type", "POSTGRESQL", "listeners", Map.of("readWrite", listener), "nodes", nodes);
     }
 
     /** Adds a rule to the user's part of {@code pg_hba.conf}, as an administrator does once. Clones inherit it. */

@@ -35,7 +35,7 @@ class FailureDomainIT {
         awaitReady();
         control.patch(
                 DatabaseControl.CLUSTER,
-                "{\"postgresql\": {\"failover\": {\"failureDomain\": \"ZONE\", \"onStandbyLoss\": \"DEGRADE\"}}}");
+                "{\"type\": \"POSTGRESQL\", \"failover\": {\"failureDomain\": \"ZONE\", \"onStandbyLoss\": \"DEGRADE\"}}");
         control.patch("/api/v1/nodes/db-2", "{\"priority\": 1}");
         awaitReady();
 

@@ -52,7 +52,7 @@ class LogicalReplicationIT {
         database = quickstart.databaseControl();
         ControlApi control = quickstart.control();
         control.patch(DatabaseControl.CLUSTER, """
-                {"postgresql": {"parameters": {"wal_level": "logical", "sync_replication_slots": "on"}}}""");
+                {"type": "POSTGRESQL", "parameters": {"wal_level": "logical", "sync_replication_slots": "on"}}""");
         // The primary is reloaded after the standbys have restarted.
         await().until(() -> awaitsRestart(database.primaryNode()));
         database.awaitHealthy(TIMEOUT);

@@ -61,7 +61,7 @@ class PgBouncerIT {
     void declarePooler() throws Exception {
         control.patch(
                 DatabaseControl.CLUSTER, """
-                {"postgresql": {"poolers": [{"address": "%s", "user": "%s", "password": "%s", "databases": ["app"]}]}}
+                {"type": "POSTGRESQL", "poolers": [{"address": "%s", "user": "%s", "password": "%s", "databases": ["app"]}]}
                 """.formatted(bouncer.address(), PgBouncer.ADMIN, PgBouncer.ADMIN_PASSWORD));
     }
 
@@ -71,7 +71,7 @@ class PgBouncerIT {
             database.awaitHealthy(TIMEOUT);
             control.eventsAfter(startRevision, "POOLER.*|FAILOVER_(STARTED|ABORTED)|PRIMARY_CHANGED")
                     .forEach(event -> System.out.println(event.path("at") + " " + event.path("message")));
-            control.patch(DatabaseControl.CLUSTER, "{\"postgresql\": {\"poolers\": null}}");
+            control.patch(DatabaseControl.CLUSTER, "{\"type\": \"POSTGRESQL\", \"poolers\": null}");
         }
     }
 

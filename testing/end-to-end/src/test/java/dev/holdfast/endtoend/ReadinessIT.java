@@ -75,8 +75,8 @@ class ReadinessIT {
                 assertThat(readiness().path("conditions").toString()).contains(type));
     }
 
-    private void declare(String postgresql) throws IOException, InterruptedException {
-        quickstart.control().patch(DatabaseControl.CLUSTER, "{\"postgresql\": " + postgresql + "}");
+    private void declare(String patch) throws IOException, InterruptedException {
+        quickstart.control().patch(DatabaseControl.CLUSTER, patch);
     }
 
     private void awaitWrite() {

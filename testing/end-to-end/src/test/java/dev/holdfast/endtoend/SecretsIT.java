@@ -50,16 +50,16 @@ class SecretsIT {
 
     private static final String WEBHOOK_CLUSTER = """
             {"check": {"authorization": "s3cr3t-check", "http": {"headers": {"X-Api-Key": "s3cr3t-header"}}},
-             "webhook": {"fence": "http://RECEIVER/fence", "promote": "http://RECEIVER/promote",
+             "type": "WEBHOOK", "webhook": {"fence": "http://RECEIVER/fence", "promote": "http://RECEIVER/promote",
                          "authorization": "s3cr3t-webhook", "hooks": %s},
              "nodes": [{"id": "secret-mail-1", "region": "local", "zone": "a", "address": "RECEIVER"},
                        {"id": "secret-mail-2", "region": "local", "zone": "b", "address": "127.0.0.1:1"}]}""".formatted(HOOKS);
 
     private static final String POSTGRES_CLUSTER = """
-            {"postgresql": {"failover": {"hooks": %s}, "backup": {"repository": {
+            {"type": "POSTGRESQL", "failover": {"hooks": %s}, "backup": {"repository": {
                "encryptionKey": "s3cr3t0123456789abcdef",
                "s3": {"endpoint": "https://127.0.0.1:1", "bucket": "backups", "accessKeyId": "id",
-                      "secretAccessKey": "s3cr3t-s3"}}}},
+                      "secretAccessKey": "s3cr3t-s3"}}},
              "nodes": [
                {"id": "secret-db-1", "region": "local", "zone": "a", "address": "127.0.0.1:2", "agent": "127.0.0.1:3"},
                {"id": "secret-db-2", "region": "local", "zone": "b", "address": "127.0.0.1:4", "agent": "127.0.0.1:5"},

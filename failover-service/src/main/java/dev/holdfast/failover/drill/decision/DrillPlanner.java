@@ -17,6 +17,7 @@ import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.operation.OperationDefinition;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.Operation;
@@ -123,7 +124,7 @@ public final class DrillPlanner {
         for (DrStep step : plan.steps()) {
             boolean async = step.failover()
                     .flatMap(failover -> view.cluster(failover.cluster()))
-                    .flatMap(cluster -> cluster.settings().postgresql())
+                    .flatMap(cluster -> cluster.spec().as(PostgresClusterSpec.class))
                     .filter(settings -> settings.failover().durability() == FailoverPolicy.Durability.ASYNC)
                     .isPresent();
             if (async) {

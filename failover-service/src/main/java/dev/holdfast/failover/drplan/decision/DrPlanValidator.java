@@ -154,7 +154,7 @@ public final class DrPlanValidator {
                 "must not be set together with target");
         cluster(field + ".cluster", promotion.cluster()).ifPresent(cluster -> {
             require(
-                    cluster.settings().failoverPolicy().isPresent(),
+                    cluster.spec().hasPrimary(),
                     field + ".cluster",
                     "must be an active-passive cluster (got " + cluster.id() + ")");
             promotion.target().ifPresent(node -> checkNode(field + ".target", node, cluster.id()));
@@ -196,9 +196,9 @@ public final class DrPlanValidator {
         String origin = field + (restore.source().isPresent() ? ".source" : ".cluster");
         cluster(origin, restore.origin())
                 .ifPresent(cluster -> require(
-                        cluster.settings().backup().isPresent(),
+                        cluster.spec().backup().isPresent(),
                         origin,
-                        "must be a cluster with backups; declare postgresql.backup for " + cluster.id()));
+                        "must be a cluster with backups; declare backup for " + cluster.id()));
         if (restore.source().isPresent()) {
             cluster(field + ".cluster", restore.cluster());
         }

@@ -16,6 +16,7 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
@@ -170,7 +171,8 @@ public record ReadinessRules(DrPlanSpec plan, DrStep step) {
         }
         boolean hasCapacityLimit = view.clusters().stream()
                 .filter(cluster -> covers(control, cluster.id()))
-                .anyMatch(cluster -> cluster.settings().limits().nodeRate().isPresent());
+                .anyMatch(cluster -> cluster.spec() instanceof RoutedClusterSpec routed
+                        && routed.limits().nodeRate().isPresent());
         if (hasCapacityLimit && region.impact().share().isEmpty()) {
             return check(CheckType.CAPACITY, Status.UNKNOWN, "The gateways do not report their traffic.");
         }
@@ -206,12 +208,11 @@ public record ReadinessRules(DrPlanSpec plan, DrStep step) {
 
     /** A PostgreSQL primary receives writes whatever the routing controls say. */
     private boolean isStranded(ClusterSnapshot cluster, RegionId region) {
-        return cluster.cluster().settings().postgresql().isEmpty()
+        return cluster.cluster().spec() instanceof RoutedClusterSpec
                 && cluster.nodes().stream().anyMatch(node -> node.region().equals(region))
                 && cluster.nodes().stream()
                         .filter(node -> !node.region().equals(region) && isOnAfterPlan(cluster, node))
-                        .noneMatch(
-                                node -> node.takesTraffic(cluster.cluster().settings(), cluster.healthOf(node.id())));
+                        .noneMatch(node -> node.takesTraffic(cluster.cluster().spec(), cluster.healthOf(node.id())));
     }
 
     private boolean isOnAfterPlan(ClusterSnapshot cluster, Node node) {

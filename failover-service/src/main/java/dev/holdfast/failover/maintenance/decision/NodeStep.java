@@ -8,6 +8,7 @@ import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.platform.operation.StepHandler;
 import dev.holdfast.platform.operation.StepResult;
 import dev.holdfast.platform.store.operation.Operation;
@@ -56,7 +57,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
 
     /** Returns the health check for the node's region. */
     HealthCheck healthCheck() {
-        HealthCheck clusterCheck = clusterSnapshot().cluster().settings().check();
+        HealthCheck clusterCheck = clusterSnapshot().cluster().spec().check();
         return node().map(node -> clusterCheck.forRegion(node.region())).orElse(clusterCheck);
     }
 
@@ -65,7 +66,10 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
     }
 
     Optional<RestartHook> restartHook() {
-        return snapshot().cluster().flatMap(found -> found.cluster().settings().restart());
+        return snapshot()
+                .cluster()
+                .flatMap(found -> found.cluster().spec().as(RoutedClusterSpec.class))
+                .flatMap(RoutedClusterSpec::restart);
     }
 
     boolean hasAdminState(AdminState state) {
@@ -213,7 +217,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
     Duration drainTimeout() {
         return parameters()
                 .timeout()
-                .orElseGet(() -> clusterSnapshot().cluster().settings().drainTimeout());
+                .orElseGet(() -> clusterSnapshot().cluster().spec().drainTimeout());
     }
 
     /** Returns whether at least one gateway is known, and the latest result of each satisfies the condition. */
@@ -248,7 +252,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
         return replicationStatus().isStablePrimary(nodeId())
                 && clusterSnapshot()
                         .cluster()
-                        .settings()
+                        .spec()
                         .failoverPolicy()
                         .map(policy -> policy.timing().fence())
                         .flatMap(fence -> replicationStatus()

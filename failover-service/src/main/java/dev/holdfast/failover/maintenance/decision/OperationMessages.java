@@ -189,7 +189,7 @@ final class OperationMessages {
     private static String describeNoTraffic(NodeStep context, String timeout) {
         Optional<NodeHealth> health = context.clusterSnapshot().healthOf(context.nodeId());
         String phase = context.node()
-                .map(node -> node.phase(context.clusterSnapshot().cluster().settings(), health)
+                .map(node -> node.phase(context.clusterSnapshot().cluster().spec(), health)
                         .name())
                 .orElse("deleted");
         String verdict = health.map(known -> known.status() + " (" + known.reason() + ")")

@@ -48,15 +48,14 @@ public sealed interface OperationPlan {
                     unknownNodes);
         }
         boolean isRollingRestart = spec.type() == OperationType.ROLLING_RESTART;
-        if (isRollingRestart && snapshot.cluster().settings().routesToPrimaryOnly()) {
+        if (isRollingRestart && snapshot.cluster().spec().routesToPrimaryOnly()) {
             return Rejected.of(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
                     "Rolling restart is not supported for %s, an active-passive cluster that is not PostgreSQL."
                             .formatted(cluster));
         }
         if (spec.type() == OperationType.RESTART
-                || (isRollingRestart
-                        && snapshot.cluster().settings().postgresql().isPresent())) {
+                || (isRollingRestart && snapshot.cluster().spec().hasAgents())) {
             return PostgresRestartPlanner.plan(spec, snapshot);
         }
         if (isRollingRestart && spec.parameters().primary().isPresent()) {

@@ -20,7 +20,7 @@ final class PostgresRestartPlanner {
 
     static OperationPlan plan(OperationSpec spec, ClusterSnapshot snapshot) {
         ClusterId cluster = snapshot.cluster().id();
-        if (snapshot.cluster().settings().postgresql().isEmpty()) {
+        if (!snapshot.cluster().spec().hasAgents()) {
             return Rejected.of(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
                     "%s is not a PostgreSQL cluster; use rolling-restart to restart its nodes by hook or manually."

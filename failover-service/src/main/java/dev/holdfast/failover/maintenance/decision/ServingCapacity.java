@@ -18,7 +18,7 @@ final class ServingCapacity {
     /** Returns whether the node is back in service, even if it receives no traffic because its weight is 0. */
     static boolean isReady(ClusterSnapshot snapshot, Node node) {
         return isEnabled(node)
-                && node.phase(snapshot.cluster().settings(), snapshot.healthOf(node.id())) == NodePhase.SERVING
+                && node.phase(snapshot.cluster().spec(), snapshot.healthOf(node.id())) == NodePhase.SERVING
                 && snapshot.healthOf(node.id()).map(NodeHealth::routable).orElse(false);
     }
 

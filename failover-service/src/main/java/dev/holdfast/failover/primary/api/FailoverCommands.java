@@ -99,7 +99,7 @@ public final class FailoverCommands {
         ClusterSnapshot snapshot = view.clusterSnapshot(cluster)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
-        if (snapshot.cluster().settings().failoverPolicy().isEmpty()) {
+        if (!snapshot.cluster().spec().hasPrimary()) {
             throw new ProblemException(
                     ProblemCode.NO_PRIMARY, "Cluster " + cluster + " has no primary because it is not active-passive.");
         }
@@ -109,7 +109,7 @@ public final class FailoverCommands {
     /** Returns the cluster, or throws a {@link ProblemException} unless it is a PostgreSQL cluster. */
     public static ClusterSnapshot requirePostgresCluster(StateView view, ClusterId cluster) {
         ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
-        if (snapshot.cluster().settings().postgresql().isEmpty()) {
+        if (!snapshot.cluster().spec().hasAgents()) {
             throw new ProblemException(
                     ProblemCode.WRONG_KIND_OF_CLUSTER, "Cluster " + cluster + " is not a PostgreSQL cluster.");
         }
@@ -125,7 +125,7 @@ public final class FailoverCommands {
     /** Leaves half of the freshness period for the decision that uses the reports. */
     private static Duration queryTimeout(ClusterSnapshot snapshot) {
         return snapshot.cluster()
-                .settings()
+                .spec()
                 .failoverPolicy()
                 .orElseThrow()
                 .timing()
@@ -170,7 +170,7 @@ public final class FailoverCommands {
 
     /** The nodes of a webhook cluster cannot be queried, so their reports are derived from the store. */
     private Map<NodeId, NodeObservation> agentReports(ClusterSnapshot snapshot, StatusResponses responses) {
-        if (snapshot.cluster().settings().webhook().isEmpty()) {
+        if (snapshot.cluster().spec().webhooks().isEmpty()) {
             return agents.toDecisionReports(responses);
         }
         return snapshot.primary()

@@ -4,7 +4,6 @@ import dev.holdfast.failover.agent.ClusterAgentClient.StatusResponses;
 import dev.holdfast.failover.primary.api.ParametersView.NodeParameterStatus;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.postgres.NodeParameters;
 import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -46,11 +45,7 @@ class ParametersController {
     }
 
     private static ParametersView toView(ClusterSnapshot snapshot, StatusResponses responses) {
-        Map<String, String> declared = snapshot.cluster()
-                .settings()
-                .postgresql()
-                .map(PostgresSettings::effectiveParameters)
-                .orElseThrow();
+        Map<String, String> declared = snapshot.cluster().spec().effectiveParameters();
         String digest = ServerParameters.digest(declared);
         return new ParametersView(
                 snapshot.cluster().id(),

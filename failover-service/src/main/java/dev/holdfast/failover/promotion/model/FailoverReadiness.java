@@ -96,7 +96,7 @@ public record FailoverReadiness(
                 false,
                 "Set synchronous_commit = on for each subscription, and compare its tables with the publisher after an unplanned failover."),
         PRIMARY_UNAVAILABLE(false, "Start the primary's agent or restore the network path to it, and check its log."),
-        PARAMETERS_REJECTED(false, "Correct postgresql.parameters in the cluster declaration."),
+        PARAMETERS_REJECTED(false, "Correct parameters in the cluster declaration."),
         DRIFT(false, "Undo the change that the reason names."),
         COMMAND_FAILING(false, "Fix the error in the reason. The command is retried automatically."),
         TASK_FAILING(false, "Fix the error in the reason. The agent retries the task automatically."),
@@ -104,8 +104,7 @@ public record FailoverReadiness(
         DURABILITY_WEAKENED(false, "Undo the change that the reason names."),
         FAILURE_DOMAIN_DEGRADED(false, "Restore a standby in another zone or region, and wait until it has caught up."),
         FAILURE_DOMAIN_AT_RISK(
-                false,
-                "Declare postgresql.failover.failureDomain, and keep enough enabled standbys in other zones or regions."),
+                false, "Declare failover.failureDomain, and keep enough enabled standbys in other zones or regions."),
         STORAGE_STALLED(false, "Check the node's disks and file systems."),
         STANDBY_UNAVAILABLE(false, "Start the node and its agent, or remove it from the cluster."),
         REJOIN_FAILING(false, "Fix the error in the reason, or reinitialize the node."),

@@ -49,7 +49,7 @@ public final class NodeMaintenancePlanner {
                 .or(() -> quorumLossRejection(
                         conditions,
                         node,
-                        "it is reinitialized; add a standby first, or lower postgresql.failover.synchronousStandbys"));
+                        "it is reinitialized; add a standby first, or lower failover.synchronousStandbys"));
     }
 
     public static Optional<Rejection> rejection(FailoverConditions conditions, Restart request) {

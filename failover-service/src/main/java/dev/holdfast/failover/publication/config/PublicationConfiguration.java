@@ -45,7 +45,7 @@ class PublicationConfiguration {
                 kubernetesSettings.enabled() ? Optional.of(kubernetesClient) : Optional.empty();
         return snapshot -> {
             ClusterId cluster = snapshot.cluster().id();
-            Optional<Publication> publish = snapshot.cluster().settings().publish();
+            Optional<Publication> publish = snapshot.cluster().spec().publish();
             Optional<EndpointProvider> dns = publish.flatMap(Publication::dns)
                     .map(declared -> dnsProvider(cluster, declared, dnsClient, replica));
             Optional<EndpointProvider> kubernetes = publish.flatMap(Publication::kubernetes)

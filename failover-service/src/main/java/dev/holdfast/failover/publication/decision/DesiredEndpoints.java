@@ -50,7 +50,7 @@ public record DesiredEndpoints(
         List<Node> serving =
                 snapshot.nodes().stream().filter(snapshot::takesTraffic).toList();
         Duration ttl = snapshot.cluster()
-                .settings()
+                .spec()
                 .publish()
                 .flatMap(Publication::dns)
                 .map(Publication.Dns::ttl)

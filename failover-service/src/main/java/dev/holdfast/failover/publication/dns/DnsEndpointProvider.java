@@ -146,7 +146,7 @@ public final class DnsEndpointProvider implements EndpointProvider {
         currentState.get().clusters().values().stream()
                 .map(ClusterSnapshot::cluster)
                 .filter(other -> !other.id().equals(cluster))
-                .flatMap(other -> other.settings().publish().stream())
+                .flatMap(other -> other.spec().publish().stream())
                 .flatMap(publish -> publish.dns().stream())
                 .flatMap(dns -> dns.names().stream())
                 .forEach(names::remove);

@@ -2,7 +2,6 @@ package dev.holdfast.failover.maintenance.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.api.problem.ProblemCode;
@@ -20,6 +19,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import java.time.Instant;
@@ -148,13 +148,12 @@ class OperationPlanTest {
     }
 
     private ClusterState.ClusterSnapshot ordersCluster() {
-        ClusterDeclaration declared =
-                HoldfastJson.jsonMapper().readValue("{\"postgresql\": {}}", ClusterDeclaration.class);
+        ClusterSpec declared = HoldfastJson.jsonMapper().readValue("{\"type\": \"POSTGRESQL\"}", ClusterSpec.class);
         PrimaryRecord initial = PrimaryRecord.initial(PRIMARY, 1, guaranteed, Instant.EPOCH);
         List<Node> nodes =
                 Stream.of(PRIMARY, STANDBY, THIRD).map(OperationPlanTest::node).toList();
         return ClusterState.ClusterSnapshot.of(
-                new Cluster(ORDERS, declared.toSettings(), new Revision(1)),
+                new Cluster(ORDERS, declared, new Revision(1)),
                 nodes,
                 nodes.stream().map(OperationPlanTest::healthy).toList(),
                 Optional.of(new ClusterPrimary(

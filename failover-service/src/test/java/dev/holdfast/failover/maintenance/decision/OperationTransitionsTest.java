@@ -16,7 +16,6 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.policy.FailoverPolicy;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -24,8 +23,10 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.operation.OperationDecider;
 import dev.holdfast.platform.operation.OperationDecision;
 import dev.holdfast.platform.operation.OperationRules;
@@ -80,7 +81,7 @@ class OperationTransitionsTest {
         private List<String> gateways = List.of(SimulatedCluster.GATEWAY);
         private OperationObservations operationObservations = OperationObservations.NONE;
         private PrimaryRecord primary = unstableRecord(OTHER);
-        private Optional<PostgresSettings> postgresql = Optional.empty();
+        private boolean postgresql;
     }
 
     static Stream<StepTransition> stepTransitions() {
@@ -292,7 +293,7 @@ class OperationTransitionsTest {
             case SAFE_TO_STOP, SWITCHED_OVER, IS_REPLICATING -> inputs.primary = stableRecord(OTHER);
             case SWITCHOVER_CANCELED -> {
                 Duration fence = FailoverPolicy.DEFAULT.timing().fence();
-                inputs.postgresql = Optional.of(PostgresSettings.DEFAULT);
+                inputs.postgresql = true;
                 inputs.primary = stableRecord(NODE).withNotBefore(START.plus(fence));
             }
             case SERVER_RESTARTED -> inputs.primary = restarted(MaintenanceTasks.Restart.State.DONE);
@@ -392,12 +393,15 @@ class OperationTransitionsTest {
                     (own ? inputs.healthy : inputs.peersHealthy) ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY;
             health.put(id, new NodeHealth(id, status, Optional.of(status), 0, START, "2 of 3", CHANGED));
         }
+        ClusterSpec spec = SimulatedCluster.settings(inputs.hook);
         return new ClusterState.ClusterSnapshot(
                 new Cluster(
                         SimulatedCluster.SHOP,
-                        SimulatedCluster.settings(inputs.hook).toBuilder()
-                                .postgresql(inputs.postgresql)
-                                .build(),
+                        inputs.postgresql
+                                ? PostgresClusterSpec.DEFAULT
+                                        .withCheck(spec.check())
+                                        .withDrainTimeout(spec.drainTimeout())
+                                : spec,
                         CHANGED),
                 nodes,
                 health,

@@ -273,7 +273,8 @@ class DnsEndpointProviderIT {
         Cluster plain = StoreFixtures.cluster(id);
         Cluster cluster = new Cluster(
                 plain.id(),
-                plain.settings().toBuilder()
+                StoreFixtures.httpSpec(plain)
+                        .with()
                         .publish(Optional.of(new Publication(Optional.of(dns), Optional.empty())))
                         .build(),
                 plain.version());

@@ -249,7 +249,7 @@ class DnsPublicationIT {
     }
 
     private EndpointProviders providers() {
-        return clusterSnapshot -> clusterSnapshot.cluster().settings().publish().stream()
+        return clusterSnapshot -> clusterSnapshot.cluster().spec().publish().stream()
                 .flatMap(publish -> publish.dns().stream())
                 .<EndpointProvider>map(declared ->
                         new DnsEndpointProvider(PublishedClusterFixture.ORDERS, declared, client.get(), this::state))

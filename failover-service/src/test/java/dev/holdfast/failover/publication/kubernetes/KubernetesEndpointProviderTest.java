@@ -340,7 +340,7 @@ class KubernetesEndpointProviderTest {
         Controller<PublicationReconciler.Key> controller = PublicationReconciler.controller(
                 new ReconcilerRuntime(store, store, "test", System::nanoTime, new SimpleMeterRegistry()),
                 replica,
-                clusterSnapshot -> clusterSnapshot.cluster().settings().publish().stream()
+                clusterSnapshot -> clusterSnapshot.cluster().spec().publish().stream()
                         .flatMap(publish -> publish.kubernetes().stream())
                         .<EndpointProvider>map(this::provider)
                         .toList(),

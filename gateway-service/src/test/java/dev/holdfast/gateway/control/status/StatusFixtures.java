@@ -13,7 +13,6 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -26,11 +25,12 @@ import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.SpareSettings;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.time.Instant;
@@ -51,7 +51,7 @@ final class StatusFixtures {
     private StatusFixtures() {}
 
     static void declare(ClusterStateStore store) {
-        ClusterSettings settings = settings(Redundancy.ACTIVE_ACTIVE, Optional.empty());
+        HttpClusterSpec settings = HttpClusterSpec.DEFAULT;
         store.change(change -> {
             change.record(JournalEntry.of(EventType.REGION_DECLARED, "test", "declared")
                     .about(EU));
@@ -96,8 +96,7 @@ final class StatusFixtures {
         store.change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
                     .about(ORDERS));
-            change.put(new Cluster(
-                    ORDERS, settings(Redundancy.ACTIVE_PASSIVE, Optional.of(PostgresSettings.DEFAULT)), Revision.NONE));
+            change.put(new Cluster(ORDERS, PostgresClusterSpec.DEFAULT, Revision.NONE));
             change.put(node(ORDERS, primary, new Endpoint("10.0.1.1", 5432)));
             change.put(node(ORDERS, standby, new Endpoint("10.0.1.2", 5432)));
             change.put(new ClusterPrimary(
@@ -138,8 +137,9 @@ final class StatusFixtures {
             change.record(JournalEntry.of(EventType.FAILOVER_BLOCKED, "test", "blocked")
                     .about(SHOP));
             Cluster shop = change.cluster(SHOP).orElseThrow();
-            ClusterSettings settings = shop.settings().toBuilder()
-                    .redundancy(Redundancy.N_PLUS_ONE)
+            HttpClusterSpec settings = StoreFixtures.httpSpec(shop)
+                    .with()
+                    .spares(Optional.of(SpareSettings.DEFAULT))
                     .build();
             change.put(new Cluster(SHOP, settings, shop.version()));
             PendingSpareWork.Takeover takeover = new PendingSpareWork.Takeover(
@@ -168,8 +168,8 @@ final class StatusFixtures {
                     .about(SHOP));
             Cluster shop = change.cluster(SHOP).orElseThrow();
             HealthCheck check = HoldfastJson.jsonMapper().readValue("{\"dependsOn\": [\"orders\"]}", HealthCheck.class);
-            change.put(
-                    new Cluster(SHOP, shop.settings().toBuilder().check(check).build(), shop.version()));
+            change.put(new Cluster(
+                    SHOP, StoreFixtures.httpSpec(shop).with().check(check).build(), shop.version()));
             change.record(JournalEntry.of(EventType.FAILOVER_STARTED, "test", "started")
                     .about(ORDERS));
             ClusterPrimary stored = change.primary(ORDERS).orElseThrow();
@@ -186,13 +186,14 @@ final class StatusFixtures {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
                     .about(SHOP));
             Cluster shop = change.cluster(SHOP).orElseThrow();
-            ClusterSettings routed = shop.settings().toBuilder()
+            HttpClusterSpec routed = StoreFixtures.httpSpec(shop)
+                    .with()
                     .routes(List.of(new Route("*", "/")))
                     .build();
             change.put(new Cluster(SHOP, routed, shop.version()));
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
                     .about(gateways));
-            change.put(new Cluster(gateways, settings(Redundancy.ACTIVE_ACTIVE, Optional.empty()), Revision.NONE));
+            change.put(new Cluster(gateways, HttpClusterSpec.DEFAULT, Revision.NONE));
             change.put(node(gateways, gateway, new Endpoint("10.0.2.1", 8080)));
             return change.put(StoreFixtures.healthy(gateway.value()));
         });
@@ -225,13 +226,6 @@ final class StatusFixtures {
                     .about(EU));
             return change.put(StoreFixtures.disabledControl(EU.value()));
         });
-    }
-
-    private static ClusterSettings settings(Redundancy redundancy, Optional<PostgresSettings> postgresql) {
-        return ClusterSettings.DEFAULT.toBuilder()
-                .redundancy(redundancy)
-                .postgresql(postgresql)
-                .build();
     }
 
     static void setAdminState(ClusterStateStore store, String node, AdminState state) {

@@ -12,9 +12,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.policy.Listeners;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
@@ -25,10 +23,10 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.feed.RoutingProjection;
 import java.time.Duration;
 import java.time.Instant;
@@ -228,11 +226,8 @@ public final class PostgresClusterBuilder {
         return record.map(primaryRecord -> new ClusterPrimary(id, primaryRecord, Optional.empty(), Revision.NONE));
     }
 
-    public ClusterSettings settings() {
-        return ClusterSettings.DEFAULT.toBuilder()
-                .redundancy(Redundancy.ACTIVE_PASSIVE)
-                .postgresql(Optional.of(new PostgresSettings(FailoverPolicy.DEFAULT, listeners)))
-                .build();
+    public ClusterSpec settings() {
+        return PostgresClusterSpec.DEFAULT.withListeners(listeners);
     }
 
     public List<Node> nodes() {

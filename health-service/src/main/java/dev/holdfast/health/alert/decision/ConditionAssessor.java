@@ -13,7 +13,7 @@ import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.Redundancy;
@@ -86,8 +86,7 @@ public final class ConditionAssessor {
     private MissingSignal interpretMissingSignal(AlertKey key, Set<String> liveServices) {
         Optional<ClusterSnapshot> snapshot = Optional.ofNullable(key.labels().get(Signal.CLUSTER))
                 .map(id -> cluster.clusters().get(new ClusterId(id)));
-        Optional<ClusterSettings> settings =
-                snapshot.map(found -> found.cluster().settings());
+        Optional<ClusterSpec> settings = snapshot.map(found -> found.cluster().spec());
         Optional<NodeId> node =
                 Optional.ofNullable(key.labels().get(Signal.NODE)).map(NodeId::new);
         String component = key.labels().getOrDefault(Signal.COMPONENT, "");
@@ -101,9 +100,9 @@ public final class ConditionAssessor {
                 component.equals(STORE) ? MissingSignal.withdrawnIf(reporterIsLive) : MissingSignal.ENDED;
             case FAILOVER_NOT_READY, DURABILITY_WEAKENED ->
                 MissingSignal.endedIf(
-                        settings.flatMap(ClusterSettings::failoverPolicy).isEmpty());
+                        settings.flatMap(ClusterSpec::failoverPolicy).isEmpty());
             case BACKUP_STALE, BACKUP_FAILING, VERIFICATION_FAILED ->
-                MissingSignal.endedIf(settings.flatMap(ClusterSettings::backup).isEmpty());
+                MissingSignal.endedIf(settings.flatMap(ClusterSpec::backup).isEmpty());
             case REPLICATION_LAG ->
                 MissingSignal.endedIf(
                         snapshot.flatMap(found -> node.map(found::roleOf)).equals(Optional.of(NodeRole.PRIMARY)));
@@ -221,7 +220,7 @@ public final class ConditionAssessor {
             return Optional.of("Node %s is the last healthy node of cluster %s."
                     .formatted(healthy.getFirst().id(), id));
         }
-        boolean lacksSpare = snapshot.cluster().settings().redundancy() == Redundancy.N_PLUS_ONE
+        boolean lacksSpare = snapshot.cluster().spec().redundancy() == Redundancy.N_PLUS_ONE
                 && healthy.stream().noneMatch(snapshot::isInactiveSpare);
         return lacksSpare ? Optional.of("Cluster " + id + " has no healthy spare left.") : Optional.empty();
     }

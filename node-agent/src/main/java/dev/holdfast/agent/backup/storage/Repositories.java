@@ -85,7 +85,7 @@ public final class Repositories {
         }
         BackupEngine declared = location.settings().engine();
         if (!writers.isEmpty() && !writers.contains(declared)) {
-            throw new PostgresException("The %s was written by the engine %s, but postgresql.backup.engine is %s;"
+            throw new PostgresException("The %s was written by the engine %s, but backup.engine is %s;"
                             .formatted(location, writers.getFirst(), declared)
                     + " declare that engine, or another location");
         }
@@ -116,7 +116,7 @@ public final class Repositories {
         if (!isInstalled || Integer.parseInt(version.group(1)) < required) {
             throw new PostgresException(
                     ("Backups of PostgreSQL %d require pgBackRest 2.%d or later, but node %s has %s. Install it, set"
-                                    + " holdfast.agent.backup.pgbackrest, or declare postgresql.backup.engine: BUILT_IN")
+                                    + " holdfast.agent.backup.pgbackrest, or declare backup.engine: BUILT_IN")
                             .formatted(
                                     major,
                                     required,

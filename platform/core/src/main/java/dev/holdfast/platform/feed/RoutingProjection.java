@@ -23,9 +23,11 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.model.traffic.NodeTls;
 import java.util.Collection;
 import java.util.Optional;
@@ -63,7 +65,7 @@ public final class RoutingProjection {
 
     /** Returns the cluster as gateways receive it. */
     public static FeedCluster of(ClusterSnapshot stored) {
-        ClusterSettings settings = stored.cluster().settings();
+        ClusterSpec settings = stored.cluster().spec();
         return new FeedCluster(
                 stored.cluster().id(),
                 routing(stored),
@@ -78,29 +80,29 @@ public final class RoutingProjection {
     }
 
     private static ClusterRouting routing(ClusterSnapshot stored) {
-        ClusterSettings settings = stored.cluster().settings();
-        if (settings.postgresql().isPresent()) {
-            return new PostgresRouting(
-                    settings.postgresql().get().listeners(),
-                    stored.primary().map(primary -> postgresPrimary(primary.record())));
-        }
-        return new HttpRouting(
-                settings.routes(),
-                settings.protocol(),
-                settings.tls().orElse(NodeTls.DEFAULT),
-                settings.balancing(),
-                settings.retries(),
-                settings.ejection(),
-                settings.limits(),
-                check(settings.check()),
-                settings.cache(),
-                stored.cachePurge().orElse(Revision.NONE),
-                settings.mirror());
+        return switch (stored.cluster().spec()) {
+            case PostgresClusterSpec spec ->
+                new PostgresRouting(
+                        spec.listeners(), stored.primary().map(primary -> postgresPrimary(primary.record())));
+            case RoutedClusterSpec spec ->
+                new HttpRouting(
+                        spec.routes(),
+                        spec.protocol(),
+                        spec.tls().orElse(NodeTls.DEFAULT),
+                        spec.balancing(),
+                        spec.retries(),
+                        spec.ejection(),
+                        spec.limits(),
+                        check(spec.check()),
+                        spec.cache(),
+                        stored.cachePurge().orElse(Revision.NONE),
+                        spec.mirror());
+        };
     }
 
     /** Omits the query of the path, which may hold a key. */
     private static HttpRouting.Check check(HealthCheck check) {
-        return new HttpRouting.Check(check.path().split("\\?", 2)[0], check.timeout(), check.maxDetectionTime());
+        return new HttpRouting.Check(check.requestPath().split("\\?", 2)[0], check.timeout(), check.maxDetectionTime());
     }
 
     private static PostgresPrimary postgresPrimary(PrimaryRecord record) {
@@ -134,7 +136,7 @@ public final class RoutingProjection {
                         node.weight(),
                         cluster.roleOf(node.id()),
                         node.adminState(),
-                        node.phase(cluster.cluster().settings(), health),
+                        node.phase(cluster.cluster().spec(), health),
                         health.map(verdict -> new FeedNode.Verdict(
                                 verdict.status(), verdict.degraded(), verdict.since(), verdict.reason()))));
     }
@@ -148,7 +150,7 @@ public final class RoutingProjection {
                 cluster.isInactiveSpare(node) ? 0 : node.weight() * ClusterSnapshot.FULL_SHARE);
     }
 
-    private static PrimaryStatus primaryStatus(ClusterPrimary stored, ClusterSettings settings) {
+    private static PrimaryStatus primaryStatus(ClusterPrimary stored, ClusterSpec settings) {
         PrimaryRecord record = stored.record();
         return new PrimaryStatus(
                 record.phase(),
@@ -156,7 +158,8 @@ public final class RoutingProjection {
                 record.phase().description(),
                 record.fencingToken().epoch(),
                 record.primaryState().primary(),
-                settings.postgresql().map(_ -> record.primaryState().guaranteed()),
+                settings.as(PostgresClusterSpec.class)
+                        .map(_ -> record.primaryState().guaranteed()),
                 record.blocked().map(RoutingProjection::blocked),
                 stored.paused().map(RoutingProjection::pause),
                 stored.scheduled(),
@@ -175,7 +178,7 @@ public final class RoutingProjection {
     }
 
     private static Optional<SparesStatus> sparesStatus(ClusterSnapshot stored) {
-        if (stored.cluster().settings().redundancy() != Redundancy.N_PLUS_ONE) {
+        if (stored.cluster().spec().redundancy() != Redundancy.N_PLUS_ONE) {
             return Optional.empty();
         }
         ClusterSpares spares =

@@ -32,8 +32,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -319,16 +318,17 @@ class RoutingFeedTest {
                            "postgresql": {"user": "SECRET", "query": "SELECT 'SECRET'", "expected": "SECRET"}},
                  "synchronization": {"path": "/sync?key=SECRET"},
                  "restart": {"url": "http://h/SECRET", "authorization": "SECRET"},
-                 "postgresql": {"failover": {"hooks": HOOKS}, "listeners": {"readWrite": 5000},
+                 "database": {"failover": {"hooks": HOOKS}, "listeners": {"readWrite": 5000},
                                 "parameters": {"archive_command": "SECRET"},
                                 "backup": {"repository": {"encryptionKey": "SECRET", "s3": {
                                   "endpoint": "https://SECRET", "bucket": "SECRET", "secretAccessKey": "SECRET"}}}},
                  "webhook": {"fence": "http://h/SECRET", "promote": "http://h/SECRET", "verify": "http://h/SECRET",
                              "rejoin": "http://h/SECRET", "authorization": "SECRET", "hooks": HOOKS}}""";
         JsonMapper json = HoldfastJson.jsonMapper();
-        ObjectNode document = json.valueToTree(ClusterSettings.DEFAULT.withRedundancy(Redundancy.N_PLUS_ONE));
-        document.setAll((ObjectNode) json.readTree(secrets.replace("HOOKS", hooks)));
-        ClusterSettings settings = json.treeToValue(document, ClusterSettings.class);
+        ObjectNode document = (ObjectNode) json.readTree(secrets.replace("HOOKS", hooks));
+        ObjectNode database = (ObjectNode) document.remove("database");
+        database.put("type", "POSTGRESQL").set("check", document.get("check"));
+        document.put("type", "WEBHOOK").putObject("spares");
         HookRun run = new HookRun(
                 "f",
                 "ask",
@@ -356,9 +356,9 @@ class RoutingFeedTest {
         store.change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
                     .about(BLOG));
-            change.put(new Cluster(BLOG, settings, Revision.NONE));
-            change.put(new Cluster(wiki, settings.withPostgresql(Optional.empty()), Revision.NONE));
-            change.put(ClusterSpares.none(BLOG)
+            change.put(new Cluster(BLOG, json.treeToValue(database, ClusterSpec.class), Revision.NONE));
+            change.put(new Cluster(wiki, json.treeToValue(document, ClusterSpec.class), Revision.NONE));
+            change.put(ClusterSpares.none(wiki)
                     .withPendingWork(new PendingSpareWork(List.of(takeover), List.of(), List.of(run))));
             return change.put(new ClusterPrimary(
                             BLOG,

@@ -10,6 +10,7 @@ import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.ObserverId;
@@ -284,8 +285,8 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
         assertThat(find(view -> view.health(NODE_1))).contains(unknown);
         assertThat(list(view -> view.healthOf(SHOP))).containsExactly(unknown);
         assertThat(list(view -> view.health())).containsExactly(unknown);
-        assertThat(find(view -> view.cluster(SHOP)).orElseThrow().settings())
-                .isEqualTo(cluster("shop").settings());
+        assertThat(find(view -> view.cluster(SHOP)).orElseThrow().spec())
+                .isEqualTo(StoreFixtures.httpSpec(cluster("shop")));
         Node node = find(view -> view.node(NODE_1)).orElseThrow();
         Node drained = store.change(change -> {
             change.record(entry(EventType.NODE_ADMIN_STATE_CHANGED));

@@ -101,7 +101,7 @@ final class ApplicationService {
         ApplicationValidator.check(
                 id,
                 declared,
-                cluster.settings(),
+                cluster.spec(),
                 change.regions().stream().map(Region::id).toList(),
                 violations);
         ApplicationSpec resolved =

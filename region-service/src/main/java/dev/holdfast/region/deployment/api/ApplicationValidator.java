@@ -2,7 +2,7 @@ package dev.holdfast.region.deployment.api;
 
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.region.declaration.TextValidator;
 import dev.holdfast.region.declaration.Violations;
@@ -30,7 +30,7 @@ public final class ApplicationValidator {
     public static void check(
             ClusterId id,
             ApplicationSpec declared,
-            ClusterSettings cluster,
+            ClusterSpec cluster,
             Collection<RegionId> regions,
             Violations violations) {
         if (id.value().length() > MAX_ID_LENGTH) {
@@ -40,7 +40,10 @@ public final class ApplicationValidator {
                             + id.value().length() + ")");
         }
         if (cluster.redundancy() != Redundancy.ACTIVE_ACTIVE) {
-            violations.add("id", "an application requires an ACTIVE_ACTIVE cluster (got " + cluster.redundancy() + ")");
+            violations.add(
+                    "id",
+                    "an application requires an ACTIVE_ACTIVE cluster, which has type HTTP and no spares (got "
+                            + cluster.redundancy() + ")");
         }
         declared.regions().forEach((region, regional) -> {
             String field = "regions[" + region + "]";

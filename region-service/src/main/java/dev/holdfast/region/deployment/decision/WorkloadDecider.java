@@ -187,7 +187,7 @@ public final class WorkloadDecider {
         }
         ClusterSnapshot cluster = snapshot.clusterSnapshot().orElseThrow();
         Optional<NodeHealth> health = cluster.healthOf(id);
-        return node.phase(cluster.cluster().settings(), health) == NodePhase.SERVING
+        return node.phase(cluster.cluster().spec(), health) == NodePhase.SERVING
                 && health.filter(NodeHealth::routable).isPresent();
     }
 
@@ -236,7 +236,7 @@ public final class WorkloadDecider {
 
     private Duration drainTimeout() {
         return snapshot.clusterSnapshot()
-                .map(cluster -> cluster.cluster().settings().drainTimeout())
+                .map(cluster -> cluster.cluster().spec().drainTimeout())
                 .orElse(Duration.ZERO);
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.region.deployment.kubernetes;
 
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.PodSet;
 import dev.holdfast.region.deployment.model.Release;
@@ -21,6 +21,6 @@ public record DesiredPods(PodSet pods, Optional<Spec> spec) {
     public record Spec(
             Release release,
             ApplicationSpec application,
-            ClusterSettings cluster,
+            ClusterSpec cluster,
             Optional<Integer> autoscalerMinReplicas) {}
 }

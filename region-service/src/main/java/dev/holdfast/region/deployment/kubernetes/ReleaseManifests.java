@@ -173,7 +173,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             ProbeBuilder probe = new ProbeBuilder().withPeriodSeconds(seconds);
             if (check.type() == CheckType.HTTP) {
                 return Optional.of(probe.withNewHttpGet()
-                        .withPath(check.path())
+                        .withPath(check.requestPath())
                         .withPort(at)
                         .endHttpGet()
                         .build());

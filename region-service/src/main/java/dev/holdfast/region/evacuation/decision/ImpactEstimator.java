@@ -5,6 +5,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.model.topology.RoutedClusterSpec;
 import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.load.RegionLoads;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class ImpactEstimator {
      */
     public static List<ClusterId> dependentClusters(RegionId region, ClusterState state) {
         return state.clusters().values().stream()
-                .filter(cluster -> cluster.cluster().settings().postgresql().isEmpty())
+                .filter(cluster -> cluster.cluster().spec() instanceof RoutedClusterSpec)
                 .filter(cluster -> cluster.nodes().stream()
                         .noneMatch(node -> !node.region().equals(region) && cluster.takesTraffic(node)))
                 .filter(cluster -> cluster.nodes().stream()

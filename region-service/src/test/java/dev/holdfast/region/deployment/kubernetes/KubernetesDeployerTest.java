@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.region.deployment.decision.ObservedPods;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Container;
@@ -70,7 +70,7 @@ class KubernetesDeployerTest {
     @Test
     void delaysTerminationByTheDrainTimeout() {
         PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
-        long drain = ClusterSettings.DEFAULT.drainTimeout().toSeconds();
+        long drain = HttpClusterSpec.DEFAULT.drainTimeout().toSeconds();
 
         PodSpec pod = ReleaseManifests.of(pods, spec())
                 .deployment()
@@ -96,7 +96,7 @@ class KubernetesDeployerTest {
                         Map.of(EU, new ApplicationSpec.RegionSettings(3, Map.of(), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,
                         Duration.ofSeconds(5)),
-                ClusterSettings.DEFAULT,
+                HttpClusterSpec.DEFAULT,
                 Optional.empty());
     }
 

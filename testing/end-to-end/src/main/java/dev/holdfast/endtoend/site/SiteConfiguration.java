@@ -209,8 +209,12 @@ final class SiteConfiguration {
 
     String databaseDeclaration() {
         return JSON.writeValueAsString(Map.of(
-                "postgresql", Map.of("listeners", Map.of("readWrite", LISTENER_PORT)),
-                "nodes", nodes(SiteProcess.DATABASE)));
+                "type",
+                "POSTGRESQL",
+                "listeners",
+                Map.of("readWrite", LISTENER_PORT),
+                "nodes",
+                nodes(SiteProcess.DATABASE)));
     }
 
     String httpDeclaration() {

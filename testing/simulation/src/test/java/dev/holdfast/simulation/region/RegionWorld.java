@@ -15,8 +15,8 @@ import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.deployment.decision.DeploymentAction;
 import dev.holdfast.region.deployment.decision.DeploymentDecider;
@@ -308,7 +308,7 @@ final class RegionWorld {
                 .filter(region -> control(region).state() == ControlState.OFF)
                 .collect(Collectors.toSet());
         return ClusterState.ClusterSnapshot.of(
-                        new Cluster(SHOP, ClusterSettings.DEFAULT, Revision.NONE), nodes, health, Optional.empty())
+                        new Cluster(SHOP, HttpClusterSpec.DEFAULT, Revision.NONE), nodes, health, Optional.empty())
                 .withDisabledRegions(off);
     }
 

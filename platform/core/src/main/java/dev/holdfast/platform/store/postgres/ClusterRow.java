@@ -3,7 +3,7 @@ package dev.holdfast.platform.store.postgres;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -30,14 +30,14 @@ class ClusterRow {
     ClusterRow(Cluster cluster, Optional<ClusterRow> stored, ColumnCipher cipher) {
         this.id = cluster.id().value();
         this.settings = cipher.encrypt(ColumnCodec.rewrite(
-                stored.map(row -> cipher.decrypt(row.settings)), cluster.settings(), ClusterSettings.class));
+                stored.map(row -> cipher.decrypt(row.settings)), cluster.spec(), ClusterSpec.class));
         this.version = cluster.version().value();
     }
 
     Cluster toCluster(ColumnCipher cipher) {
         return new Cluster(
                 new ClusterId(id),
-                ColumnCodec.read(cipher.decrypt(settings), ClusterSettings.class),
+                ColumnCodec.read(cipher.decrypt(settings), ClusterSpec.class),
                 new Revision(version));
     }
 

@@ -12,8 +12,8 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.StateChange;
@@ -89,7 +89,7 @@ final class StoreWarmUp implements ApplicationRunner {
         change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, NAME, NAME));
         ZoneId zone = new ZoneId(NAME);
         Region region = change.put(new Region(new RegionId(id), NAME, List.of(zone), Map.of(), Revision.NONE));
-        Cluster cluster = change.put(new Cluster(new ClusterId(id), ClusterSettings.DEFAULT, Revision.NONE));
+        Cluster cluster = change.put(new Cluster(new ClusterId(id), HttpClusterSpec.DEFAULT, Revision.NONE));
         Node node = new Node(
                 new NodeId(id),
                 cluster.id(),

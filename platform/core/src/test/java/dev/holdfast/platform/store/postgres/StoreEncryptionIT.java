@@ -228,7 +228,7 @@ class StoreEncryptionIT {
         replica.store().change(change -> {
             change.record(entry(EventType.CLUSTER_DECLARED));
             Cluster cluster = StoreFixtures.cluster(SHOP.value());
-            change.put(cluster.withSettings(cluster.settings()
+            change.put(cluster.withSpec(StoreFixtures.httpSpec(cluster)
                     .withCheck(HealthCheck.DEFAULT.withAuthorization(Optional.of(Secret.of(SECRET))))));
             change.put(Note.TYPE, new Note("n0", SECRET, Revision.NONE));
             change.insertResources(IntStream.range(1, NOTES)
@@ -266,7 +266,7 @@ class StoreEncryptionIT {
             List<Object> secrets = new ArrayList<>(List.of(
                     view.cluster(SHOP)
                             .orElseThrow()
-                            .settings()
+                            .spec()
                             .check()
                             .authorization()
                             .map(Secret::reveal)

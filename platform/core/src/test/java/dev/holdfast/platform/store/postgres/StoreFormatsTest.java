@@ -9,7 +9,7 @@ import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.Map;
@@ -23,7 +23,7 @@ class StoreFormatsTest {
         StoredFormat.verify(
                 "topology",
                 Map.of(
-                        "cluster.settings", ClusterSettings.class,
+                        "cluster.settings", ClusterSpec.class,
                         "node.failover", FailoverTraits.class,
                         "routing_control.control", RoutingControl.class));
     }

@@ -18,7 +18,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.EncryptionKeys;
@@ -64,7 +64,7 @@ class UnknownFieldsIT {
     }
 
     private static final List<Column> COLUMNS = List.of(
-            new Column("cluster", "settings", ClusterSettings.class),
+            new Column("cluster", "settings", ClusterSpec.class),
             new Column("node", "failover", FailoverTraits.class),
             new Column("cluster_primary", "record", PrimaryRecord.class),
             new Column("cluster_primary", "paused", ClusterPrimary.Pause.class),

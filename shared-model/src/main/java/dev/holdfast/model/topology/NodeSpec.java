@@ -1,4 +1,4 @@
-package dev.holdfast.api;
+package dev.holdfast.model.topology;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -7,9 +7,6 @@ import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.FailoverTraits;
-import dev.holdfast.model.topology.Node;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;

@@ -1,0 +1,134 @@
+package dev.holdfast.model.topology;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.holdfast.model.backup.BackupSettings;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.Listeners;
+import dev.holdfast.model.policy.Pooler;
+import dev.holdfast.model.publication.Publication;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * A cluster of PostgreSQL servers, each of which is run by an agent. One is the primary.
+ *
+ * @param id cluster ID. Optional; must match the path.
+ * @param listeners TCP ports that the gateways open for this cluster. Defaults to none.
+ * @param failover failover policy
+ * @param parameters PostgreSQL parameters for all servers, by name. Defaults to none.
+ * @param backup backups and WAL archiving. Disabled by default.
+ * @param bootstrap what happens if no node has a database. {@code INITDB} creates an empty one, and {@code RESTORE}
+ *     waits for a restore. Defaults to {@code INITDB}.
+ * @param poolers PgBouncer instances that are paused during a switchover. Defaults to none.
+ * @param check health check. Defaults to a {@code POSTGRESQL} check.
+ * @param drainTimeout time that a drain waits for open connections. Defaults to {@code 30s}.
+ * @param publish publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default.
+ * @param nodes all declared nodes. Declared nodes that are omitted are removed. Defaults to none.
+ */
+@RecordBuilder
+@RecordBuilder.Options(inheritComponentAnnotations = false)
+public record PostgresClusterSpec(
+        Optional<ClusterId> id,
+        @Valid Listeners listeners,
+        @Valid FailoverPolicy failover,
+
+        @Size(max = MAX_PARAMETERS)
+        Map<
+                        @Pattern(regexp = PARAMETER_NAME_PATTERN, message = "must be a valid parameter name") String,
+                        @NotNull @Size(max = MAX_VALUE_LENGTH) String>
+                parameters,
+
+        Optional<@Valid BackupSettings> backup,
+        Bootstrap bootstrap,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 10)
+        List<@NotNull @Valid Pooler> poolers,
+
+        @Valid HealthCheck check,
+        @DurationMin(millis = 0) @DurationMax(hours = 24) Duration drainTimeout,
+        Optional<@Valid Publication> publish,
+        @Size(max = 5000) List<@NotNull @Valid NodeSpec> nodes)
+        implements ClusterSpec, PostgresClusterSpecBuilder.With {
+
+    /** Sufficient in practice; PostgreSQL has between 300 and 400 parameters in total. */
+    public static final int MAX_PARAMETERS = 200;
+
+    /** In characters. */
+    public static final int MAX_VALUE_LENGTH = 1000;
+
+    /** Matches parameter names in PostgreSQL's notation, including those of extensions. */
+    public static final String PARAMETER_NAME_PATTERN = "[a-z_][a-z0-9_]{0,62}(\\.[a-z_][a-z0-9_]{0,62})?";
+
+    /** A cluster with all defaults and no listeners. */
+    public static final PostgresClusterSpec DEFAULT =
+            PostgresClusterSpecBuilder.builder().build();
+
+    /** How a cluster gets its database if no node has one. */
+    public enum Bootstrap {
+        /** An empty database is created. */
+        INITDB,
+        /** The cluster waits for a restore. */
+        RESTORE
+    }
+
+    public PostgresClusterSpec {
+        listeners = requireNonNullElse(listeners, Listeners.NONE);
+        failover = requireNonNullElse(failover, FailoverPolicy.DEFAULT);
+        bootstrap = requireNonNullElse(bootstrap, Bootstrap.INITDB);
+        poolers = requireNonNullElse(poolers, List.of());
+        check = requireNonNullElse(check, HealthCheck.POSTGRESQL);
+        drainTimeout = requireNonNullElse(drainTimeout, DEFAULT_DRAIN_TIMEOUT);
+        nodes = requireNonNullElse(nodes, List.of());
+        // A value may be null in the document. Validation reports that later.
+        parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));
+    }
+
+    @Override
+    public PostgresClusterSpec withIdAndNodes(Optional<ClusterId> newId, List<NodeSpec> newNodes) {
+        return with().id(newId).nodes(newNodes).build();
+    }
+
+    @Override
+    public Redundancy redundancy() {
+        return Redundancy.ACTIVE_PASSIVE;
+    }
+
+    @Override
+    public Optional<FailoverPolicy> failoverPolicy() {
+        return Optional.of(failover);
+    }
+
+    @Override
+    public boolean hasAgents() {
+        return true;
+    }
+
+    @Override
+    public List<FailoverHook> hooks() {
+        return failover.hooks();
+    }
+
+    /** Returns the declared parameters together with those that WAL archiving needs. */
+    @Override
+    public Map<String, String> effectiveParameters() {
+        Map<String, String> all = new TreeMap<>(backup.isPresent() ? BackupSettings.PARAMETERS : Map.of());
+        all.putAll(parameters);
+        return all;
+    }
+}

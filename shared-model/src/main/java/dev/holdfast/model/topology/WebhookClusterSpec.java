@@ -1,0 +1,122 @@
+package dev.holdfast.model.topology;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.hook.SynchronizationHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.WebhookSettings;
+import dev.holdfast.model.publication.Publication;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.CacheSettings;
+import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.model.traffic.Limits;
+import dev.holdfast.model.traffic.MirrorSettings;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.model.traffic.Route;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * A cluster of HTTP servers that Holdfast fences and promotes through webhooks. One node is active, or, with
+ * {@code spares}, the webhooks activate spares.
+ *
+ * @param id cluster ID. Optional; must match the path.
+ * @param webhook the webhooks that fence and promote nodes
+ * @param routes HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests.
+ * @param protocol protocol from the gateways to the nodes. gRPC requires {@code H2C} or {@code H2}. Defaults to
+ *     {@code HTTP1}.
+ * @param tls verification of node certificates when {@code protocol} is {@code HTTPS} or {@code H2}
+ * @param check health check. Defaults to an {@code HTTP} check.
+ * @param balancing load balancing settings
+ * @param retries retry, hedging and timeout settings
+ * @param ejection outlier detection settings
+ * @param limits concurrency and size limits, applied by each gateway separately
+ * @param cache enables response caching in the gateways. Disabled by default.
+ * @param mirror mirrors requests to another cluster. Disabled by default.
+ * @param drainTimeout time that a drain waits for in-flight requests. Defaults to {@code 30s}.
+ * @param synchronization endpoint that must return 200 before a joining node receives traffic. Requires {@code spares}.
+ *     Defaults to none.
+ * @param restart hook that restarts a node in a rolling restart. Requires {@code spares}. Defaults to none, so an
+ *     operator restarts and confirms each node.
+ * @param spares makes this an N+1 cluster with spare nodes. Defaults to none, so the cluster is active-passive.
+ * @param publish publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default.
+ * @param nodes all declared nodes. Declared nodes that are omitted are removed. Defaults to none.
+ */
+@RecordBuilder
+@RecordBuilder.Options(inheritComponentAnnotations = false)
+public record WebhookClusterSpec(
+        Optional<ClusterId> id,
+        @NotNull @Valid WebhookSettings webhook,
+        @Size(max = 250) List<@NotNull @Valid Route> routes,
+        NodeProtocol protocol,
+        Optional<@Valid NodeTls> tls,
+        @Valid HealthCheck check,
+        @Valid Balancing balancing,
+        @Valid Retries retries,
+        @Valid Ejection ejection,
+        @Valid Limits limits,
+        Optional<@Valid CacheSettings> cache,
+        Optional<@Valid MirrorSettings> mirror,
+        @DurationMin(millis = 0) @DurationMax(hours = 24) Duration drainTimeout,
+        Optional<@Valid SynchronizationHook> synchronization,
+        Optional<@Valid RestartHook> restart,
+        Optional<@Valid SpareSettings> spares,
+        Optional<@Valid Publication> publish,
+        @Size(max = 5000) List<@NotNull @Valid NodeSpec> nodes)
+        implements RoutedClusterSpec, WebhookClusterSpecBuilder.With {
+
+    public WebhookClusterSpec {
+        routes = requireNonNullElse(routes, List.of());
+        protocol = requireNonNullElse(protocol, NodeProtocol.HTTP1);
+        check = requireNonNullElse(check, HealthCheck.DEFAULT);
+        balancing = requireNonNullElse(balancing, Balancing.DEFAULT);
+        retries = requireNonNullElse(retries, Retries.DEFAULT);
+        ejection = requireNonNullElse(ejection, Ejection.DEFAULT);
+        limits = requireNonNullElse(limits, Limits.NONE);
+        drainTimeout = requireNonNullElse(drainTimeout, DEFAULT_DRAIN_TIMEOUT);
+        nodes = requireNonNullElse(nodes, List.of());
+    }
+
+    @Override
+    public WebhookClusterSpec withIdAndNodes(Optional<ClusterId> newId, List<NodeSpec> newNodes) {
+        return with().id(newId).nodes(newNodes).build();
+    }
+
+    @Override
+    public Redundancy redundancy() {
+        return spares.isPresent() ? Redundancy.N_PLUS_ONE : Redundancy.ACTIVE_PASSIVE;
+    }
+
+    @Override
+    public Optional<FailoverPolicy> failoverPolicy() {
+        return hasPrimary() ? Optional.of(webhook.toFailoverPolicy()) : Optional.empty();
+    }
+
+    @Override
+    public Optional<WebhookSettings> webhooks() {
+        return Optional.of(webhook);
+    }
+
+    @Override
+    public List<FailoverHook> hooks() {
+        return webhook.hooks();
+    }
+
+    @Override
+    public boolean routesToPrimaryOnly() {
+        return hasPrimary();
+    }
+}
