@@ -38,6 +38,14 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- Discards the SLF4J output of the embedded PostgreSQL. The launcher reports errors itself. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -21,7 +21,7 @@ import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.region.SampleRegions;
 import dev.holdfast.quickstart.sample.RestartHookServer;
 import dev.holdfast.quickstart.sample.SampleCluster;
-import dev.holdfast.quickstart.service.AotCaches;
+import dev.holdfast.quickstart.service.CacheTrainer;
 import dev.holdfast.quickstart.service.CompactRuntime;
 import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
@@ -118,7 +118,7 @@ final class QuickstartStack {
         Map<String, String> storeEnvironment = startStore();
 
         Path jar = Services.jar(home, Services.LAUNCHER);
-        AotCaches caches = new AotCaches(home, data, supervisor, progress::print);
+        CacheTrainer caches = new CacheTrainer(home, data, supervisor, progress::print);
         Services definitions = new Services(data, secrets, ports, layout, storeEnvironment, client, caches, binDir);
         List<ProcessDefinition> services;
         if (layout.compact()) {

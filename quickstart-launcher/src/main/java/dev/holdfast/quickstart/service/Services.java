@@ -9,7 +9,7 @@ import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.region.Layout;
-import dev.holdfast.quickstart.service.AotCaches.TrainingRun;
+import dev.holdfast.quickstart.service.CacheTrainer.TrainingRun;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -71,7 +71,7 @@ public final class Services {
     private final Layout layout;
     private final Map<String, String> storeEnvironment;
     private final HttpClient client;
-    private final AotCaches caches;
+    private final CacheTrainer caches;
     private final Path postgresBinDir;
 
     /**
@@ -88,7 +88,7 @@ public final class Services {
             Layout layout,
             Map<String, String> storeEnvironment,
             HttpClient client,
-            AotCaches caches,
+            CacheTrainer caches,
             Path postgresBinDir) {
         this.data = data;
         this.secrets = secrets;
@@ -134,7 +134,7 @@ public final class Services {
         return home.resolve(module).resolve("target").resolve(module + ".jar");
     }
 
-    /** Returns one training run per service, for creating its AOT cache. */
+    /** Returns one training run per service, for creating its class archive. */
     public List<TrainingRun> trainingRuns() throws IOException {
         Map<String, TrainingRun> trainingRuns = new LinkedHashMap<>();
         for (Launch launch : launches()) {

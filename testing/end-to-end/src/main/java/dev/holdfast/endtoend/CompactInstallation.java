@@ -13,7 +13,7 @@ import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
 import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.region.Layout;
-import dev.holdfast.quickstart.service.AotCaches;
+import dev.holdfast.quickstart.service.CacheTrainer;
 import dev.holdfast.quickstart.service.CompactRuntime;
 import dev.holdfast.quickstart.service.Services;
 import dev.holdfast.testing.FreePort;
@@ -70,7 +70,7 @@ public final class CompactInstallation implements AutoCloseable {
         supervisor.start(store.processDefinition());
         supervisor.awaitReady(EmbeddedStore.PROCESS, START_TIMEOUT);
         store.createDatabase();
-        AotCaches caches = new AotCaches(home, data, supervisor, System.out::println);
+        CacheTrainer caches = new CacheTrainer(home, data, supervisor, System.out::println);
         Layout layout = new Layout(1, true, true);
         Services services =
                 new Services(data, secrets, ports, layout, store.environment(), Http.CLIENT, caches, postgresBinDir);

@@ -11,7 +11,7 @@ import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
 import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.region.Layout;
-import dev.holdfast.quickstart.service.AotCaches;
+import dev.holdfast.quickstart.service.CacheTrainer;
 import dev.holdfast.quickstart.service.Services;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
@@ -85,7 +85,7 @@ public final class DistributedSuite implements AutoCloseable {
     private final QuickstartDirectory data;
     private final Secrets secrets;
     private final ProcessSupervisor supervisor;
-    private final AotCaches caches;
+    private final CacheTrainer caches;
     private final Map<String, String> storeEnvironment = new HashMap<>();
     private final int storePort = FreePort.find();
 
@@ -94,7 +94,7 @@ public final class DistributedSuite implements AutoCloseable {
         secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         supervisor = new ProcessSupervisor(data, System.out::println, System::nanoTime);
-        caches = new AotCaches(RunningQuickstart.home(), data, supervisor, System.out::println);
+        caches = new CacheTrainer(RunningQuickstart.home(), data, supervisor, System.out::println);
         deployer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         deployer.createContext("/", this::handleRestart);
         deployer.start();
@@ -312,7 +312,7 @@ public final class DistributedSuite implements AutoCloseable {
         command.add(Jvm.executable());
         command.addAll(Services.jvmOptions(service));
         Map<String, String> environment = environment(service, settings);
-        caches.prepare(List.of(new AotCaches.TrainingRun(service, Services.jvmOptions(service), environment)));
+        caches.prepare(List.of(new CacheTrainer.TrainingRun(service, Services.jvmOptions(service), environment)));
         command.addAll(caches.launchArguments(service));
         URI readiness = URI.create("http://" + address + ":" + port + "/actuator/health/readiness");
         return new ProcessDefinition(
