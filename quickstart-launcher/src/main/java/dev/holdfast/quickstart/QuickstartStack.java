@@ -1,7 +1,6 @@
 package dev.holdfast.quickstart;
 
 import dev.holdfast.quickstart.control.ControlApiClient;
-import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
@@ -39,6 +38,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and stops all processes of a quickstart in dependency order, and declares its resources. */
@@ -218,7 +218,8 @@ final class QuickstartStack {
             throws IOException, InterruptedException {
         progress.print("declaring the regions " + String.join(" and ", layout.regionNames()));
         URI artifactUrl = RestartHookServer.artifactUrl(ports.restartHook());
-        SampleRegions regions = new SampleRegions(api, layout, ports, artifactUrl, Digest.of(jar), nanoClock);
+        SampleRegions regions = new SampleRegions(
+                api, layout, ports, artifactUrl, DigestUtils.sha256Hex(Files.readAllBytes(jar)), nanoClock);
         regions.declare();
         if (layout.database()) {
             database.declare();

@@ -1,12 +1,12 @@
 package dev.holdfast.quickstart.data;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -66,15 +66,11 @@ public final class Secrets {
 
     /** Returns the secret's SHA-256 in hexadecimal, the form in which services are configured with tokens. */
     public String hash(String name) throws IOException {
-        return sha256(get(name));
+        return DigestUtils.sha256Hex(get(name));
     }
 
     /** Returns the hash of the token that a control service derives from the named secret for {@code scope}. */
     public String derivedHash(String name, String scope) throws IOException {
-        return sha256(sha256(scope + ":" + get(name)));
-    }
-
-    private static String sha256(String text) {
-        return Digest.sha256(text.getBytes(StandardCharsets.UTF_8));
+        return DigestUtils.sha256Hex(DigestUtils.sha256Hex(scope + ":" + get(name)));
     }
 }

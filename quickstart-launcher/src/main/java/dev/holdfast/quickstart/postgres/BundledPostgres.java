@@ -1,6 +1,5 @@
 package dev.holdfast.quickstart.postgres;
 
-import dev.holdfast.quickstart.data.FileTree;
 import io.zonky.test.db.postgres.embedded.DefaultPostgresBinaryResolver;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+import org.apache.commons.io.FileUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL binaries that are bundled with the quickstart. */
@@ -28,7 +28,7 @@ public final class BundledPostgres {
     public static BundledPostgres unpack(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Path staging = directory.resolveSibling(directory.getFileName() + ".new");
-            FileTree.delete(staging); // Left by an interrupted start.
+            FileUtils.deleteDirectory(staging.toFile()); // Left by an interrupted start.
             try (InputStream packed = openArchive();
                     TarArchiveInputStream archive = new TarArchiveInputStream(new XZCompressorInputStream(packed))) {
                 unpack(archive, staging);

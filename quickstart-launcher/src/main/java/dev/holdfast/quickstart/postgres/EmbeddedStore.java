@@ -1,6 +1,5 @@
 package dev.holdfast.quickstart.postgres;
 
-import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.FileUtils;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -143,7 +143,7 @@ public final class EmbeddedStore {
     private void initialize(ProcessSupervisor supervisor)
             throws IOException, InterruptedException, ProcessFailedException {
         Path staging = data.file("postgres-" + MAJOR_VERSION + ".new");
-        FileTree.delete(staging);
+        FileUtils.deleteDirectory(staging.toFile());
         Path passwordFile = data.file("initdb-password");
         OwnerOnlyFile.write(passwordFile, secrets.get(Secrets.POSTGRES_SUPERUSER));
         List<String> command = new ArrayList<>(userPrefix);

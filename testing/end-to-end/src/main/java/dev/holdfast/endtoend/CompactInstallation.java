@@ -2,7 +2,6 @@ package dev.holdfast.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.data.QuickstartDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseNodes;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -218,7 +218,9 @@ public final class CompactInstallation implements AutoCloseable {
         }
         supervisor.stopAll(List.of());
         // A process that was just killed may still complete a write.
-        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().untilAsserted(() -> FileTree.delete(data.root()));
+        await().atMost(Duration.ofSeconds(30))
+                .ignoreExceptions()
+                .untilAsserted(() -> FileUtils.deleteDirectory(data.root().toFile()));
     }
 
     /** Prints the state of the cluster and the ends of the logs. */

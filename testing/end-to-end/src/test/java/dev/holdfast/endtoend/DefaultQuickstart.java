@@ -1,10 +1,10 @@
 package dev.holdfast.endtoend;
 
 import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
-import dev.holdfast.quickstart.data.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -57,7 +57,7 @@ final class DefaultQuickstart implements ParameterResolver {
         @Override
         public void close() throws IOException {
             quickstart.close();
-            FileTree.delete(directory);
+            FileUtils.deleteDirectory(directory.toFile());
         }
     }
 }

@@ -3,12 +3,12 @@ package dev.holdfast.endtoend;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
-import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.node.SampleNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -48,7 +48,7 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
         @Override
         public void close() throws IOException {
             quickstart.close();
-            FileTree.delete(directory);
+            FileUtils.deleteDirectory(directory.toFile());
         }
     }
 
