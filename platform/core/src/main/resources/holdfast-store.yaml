@@ -42,6 +42,8 @@ spring:
     hibernate:
       ddl-auto: none
     properties:
+      # Every write is flushed at once, so a query need not check the loaded rows for changes.
+      org.hibernate.flushMode: COMMIT
       # Configured instead of queried from the database, so that a service can start while the store is down.
       hibernate.boot.allow_jdbc_metadata_access: false
       jakarta.persistence.database-product-name: PostgreSQL

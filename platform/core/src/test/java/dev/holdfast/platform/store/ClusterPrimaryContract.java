@@ -1,7 +1,10 @@
 package dev.holdfast.platform.store;
 
 import static dev.holdfast.model.StoreFixtures.SOME_TIME;
+import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.healthy;
+import static dev.holdfast.model.StoreFixtures.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +32,7 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
 import java.time.Duration;
 import java.util.List;
@@ -132,6 +136,26 @@ abstract class ClusterPrimaryContract extends ImportContract {
                     change.put(stored);
                 }))
                 .isInstanceOf(StaleVersionException.class);
+    }
+
+    @Test
+    void changeSeesItsOwnBatchesAndCascades() {
+        putTopology();
+        change(change -> {
+            change.record(entry(EventType.NODE_DECLARED));
+            change.put(healthy("node-1"));
+            Node before = change.node(NODE_1).orElseThrow();
+            List<Node> written = change.putNodes(List.of(before));
+            assertThat(change.node(NODE_1)).contains(written.getFirst()).isNotEqualTo(Optional.of(before));
+
+            assertThat(change.health(NODE_1)).isPresent();
+            change.delete(SHOP);
+            assertThat(change.health(NODE_1)).isEmpty();
+            change.put(cluster("shop"));
+            change.put(node("node-1", "shop", "north", "a"));
+            change.put(healthy("node-1"));
+        });
+        assertThat(find(view -> view.health(NODE_1))).isPresent();
     }
 
     @Test

@@ -7,11 +7,10 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.List;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "cache_purge")
-class CachePurgeRow {
+class CachePurgeRow extends WritableRow<String> {
 
     @Id
     @Column(name = "cluster_id")
@@ -22,12 +21,18 @@ class CachePurgeRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     CachePurgeRow() {}
 
-    CachePurgeRow(ClusterId cluster, Revision revision) {
+    CachePurgeRow(ClusterId cluster, Revision revision, boolean isNew) {
+        super(isNew);
         this.cluster = cluster.value();
         this.revision = revision.value();
     }
 
-    interface Queries extends Repository<CachePurgeRow, String> {
+    @Override
+    public String getId() {
+        return cluster;
+    }
+
+    interface Queries extends RowRepository<CachePurgeRow, String> {
 
         List<CachePurgeRow> findAll();
     }

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "cluster_primary")
-class ClusterPrimaryRow {
+class ClusterPrimaryRow extends WritableRow<String> {
 
     @Id
     @Column(name = "cluster_id")
@@ -44,6 +43,7 @@ class ClusterPrimaryRow {
     ClusterPrimaryRow() {}
 
     ClusterPrimaryRow(ClusterPrimary primary, Optional<ClusterPrimaryRow> stored) {
+        super(stored.isEmpty());
         this.cluster = primary.cluster().value();
         this.record = ColumnCodec.rewrite(stored.map(row -> row.record), primary.record(), PrimaryRecord.class);
         this.paused = primary.paused()
@@ -57,6 +57,11 @@ class ClusterPrimaryRow {
         this.version = primary.version().value();
     }
 
+    @Override
+    public String getId() {
+        return cluster;
+    }
+
     ClusterPrimary toPrimary() {
         return new ClusterPrimary(
                 new ClusterId(cluster),
@@ -67,7 +72,7 @@ class ClusterPrimaryRow {
                 new Revision(version));
     }
 
-    interface Queries extends Repository<ClusterPrimaryRow, String> {
+    interface Queries extends RowRepository<ClusterPrimaryRow, String> {
 
         List<ClusterPrimaryRow> findAllByOrderByCluster();
     }

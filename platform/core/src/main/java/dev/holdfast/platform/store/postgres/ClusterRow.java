@@ -10,11 +10,12 @@ import jakarta.persistence.Table;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
-import org.springframework.data.repository.Repository;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.Query;
 
 @Entity
 @Table(name = "cluster")
-class ClusterRow {
+class ClusterRow extends WritableRow<String> {
 
     @Id
     String id;
@@ -28,10 +29,16 @@ class ClusterRow {
     ClusterRow() {}
 
     ClusterRow(Cluster cluster, Optional<ClusterRow> stored, ColumnCipher cipher) {
+        super(stored.isEmpty());
         this.id = cluster.id().value();
         this.settings = cipher.encrypt(ColumnCodec.rewrite(
                 stored.map(row -> cipher.decrypt(row.settings)), cluster.spec(), ClusterSpec.class));
         this.version = cluster.version().value();
+    }
+
+    @Override
+    public String getId() {
+        return id;
     }
 
     Cluster toCluster(ColumnCipher cipher) {
@@ -41,8 +48,15 @@ class ClusterRow {
                 new Revision(version));
     }
 
-    interface Queries extends Repository<ClusterRow, String> {
+    interface Queries extends RowRepository<ClusterRow, String> {
 
         List<ClusterRow> findAllByOrderById();
+
+        @Query("select id from ClusterRow")
+        List<String> findAllIds();
+
+        @Modifying(clearAutomatically = true)
+        @Query("delete from ClusterRow where id = :id")
+        void deleteById(String id);
     }
 }

@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "cluster_spares")
-class ClusterSparesRow {
+class ClusterSparesRow extends WritableRow<String> {
 
     @Id
     @Column(name = "cluster_id")
@@ -44,6 +43,7 @@ class ClusterSparesRow {
     ClusterSparesRow() {}
 
     ClusterSparesRow(ClusterSpares spares, Optional<ClusterSparesRow> stored) {
+        super(stored.isEmpty());
         this.cluster = spares.cluster().value();
         this.epoch = spares.epoch();
         this.active = ColumnCodec.rewrite(
@@ -59,6 +59,11 @@ class ClusterSparesRow {
         this.version = spares.version().value();
     }
 
+    @Override
+    public String getId() {
+        return cluster;
+    }
+
     ClusterSpares toSpares() {
         return new ClusterSpares(
                 new ClusterId(cluster),
@@ -70,7 +75,7 @@ class ClusterSparesRow {
                 new Revision(version));
     }
 
-    interface Queries extends Repository<ClusterSparesRow, String> {
+    interface Queries extends RowRepository<ClusterSparesRow, String> {
 
         List<ClusterSparesRow> findAllByOrderByCluster();
     }

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jpa.domain.Specification;
 import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "journal")
@@ -103,7 +102,7 @@ class JournalRow {
         };
     }
 
-    interface Queries extends Repository<JournalRow, Long>, JpaSpecificationExecutor<JournalRow> {
+    interface Queries extends RowRepository<JournalRow, Long>, JpaSpecificationExecutor<JournalRow> {
 
         List<JournalRow> findByRevisionGreaterThanOrderByRevision(long revision, Limit limit);
     }

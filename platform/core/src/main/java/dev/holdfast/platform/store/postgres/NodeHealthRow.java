@@ -15,11 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.repository.Query;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "node_health")
-class NodeHealthRow {
+class NodeHealthRow extends WritableRow<String> {
 
     @Id
     @Column(name = "node_id")
@@ -45,7 +44,8 @@ class NodeHealthRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     NodeHealthRow() {}
 
-    NodeHealthRow(NodeHealth health) {
+    NodeHealthRow(NodeHealth health, boolean isNew) {
+        super(isNew);
         this.node = health.node().value();
         this.status = health.status();
         this.decided = health.decided().orElse(null);
@@ -54,6 +54,11 @@ class NodeHealthRow {
         this.reason = health.reason();
         this.version = health.version().value();
         this.degraded = health.degraded();
+    }
+
+    @Override
+    public String getId() {
+        return node;
     }
 
     NodeHealth toHealth() {
@@ -68,7 +73,7 @@ class NodeHealthRow {
                 degraded);
     }
 
-    interface Queries extends Repository<NodeHealthRow, String> {
+    interface Queries extends RowRepository<NodeHealthRow, String> {
 
         List<NodeHealthRow> findAllByOrderByNode();
 

@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "node")
-class NodeRow {
+class NodeRow extends WritableRow<String> {
 
     @Id
     String id;
@@ -66,6 +66,7 @@ class NodeRow {
     NodeRow() {}
 
     NodeRow(Node node, Optional<NodeRow> stored) {
+        super(stored.isEmpty());
         this.id = node.id().value();
         this.cluster = node.cluster().value();
         this.region = node.region().value();
@@ -78,6 +79,11 @@ class NodeRow {
         this.adminState = node.adminState();
         this.synchronizedIn = node.synchronizedIn().orElse(null);
         this.version = node.version().value();
+    }
+
+    @Override
+    public String getId() {
+        return id;
     }
 
     /** Returns the fields as a map, for use in a batch statement. */
@@ -115,7 +121,7 @@ class NodeRow {
                 new Revision(version));
     }
 
-    interface Queries extends Repository<NodeRow, String> {
+    interface Queries extends RowRepository<NodeRow, String> {
 
         List<NodeRow> findAllByOrderById();
 
@@ -124,5 +130,30 @@ class NodeRow {
         /** An array is a single bind parameter, regardless of the number of IDs. */
         @Query(nativeQuery = true, value = "SELECT * FROM node WHERE id = ANY(:ids) ORDER BY id")
         List<NodeRow> findByIds(String[] ids);
+
+        /**
+         * Writing the largest cluster row by row would hold the revision lock for seconds.
+         *
+         * @param rows a JSON array of {@link NodeRow#columns()}
+         */
+        @Modifying(clearAutomatically = true)
+        @Query(nativeQuery = true, value = """
+                INSERT INTO node (id, cluster_id, region_id, zone_id, host, port, weight, failover, labels,
+                    admin_state, synchronized_in, version)
+                SELECT id, cluster, region, zone, host, port, weight, failover, labels,
+                    "adminState", "synchronizedIn", version
+                FROM jsonb_to_recordset(CAST(:rows AS jsonb)) AS given (id text, cluster text, region text,
+                    zone text, host text, port integer, weight integer, failover jsonb, labels jsonb,
+                    "adminState" text, "synchronizedIn" bigint, version bigint)
+                ON CONFLICT (id) DO UPDATE SET cluster_id = excluded.cluster_id,
+                    region_id = excluded.region_id, zone_id = excluded.zone_id, host = excluded.host,
+                    port = excluded.port, weight = excluded.weight, failover = excluded.failover,
+                    labels = excluded.labels, admin_state = excluded.admin_state,
+                    synchronized_in = excluded.synchronized_in, version = excluded.version""")
+        void upsertAll(String rows);
+
+        @Modifying(clearAutomatically = true)
+        @Query(nativeQuery = true, value = "DELETE FROM node WHERE id = ANY(:ids)")
+        void deleteByIds(String[] ids);
     }
 }

@@ -25,11 +25,10 @@ import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.domain.Specification;
 import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "operation")
-class OperationRow {
+class OperationRow extends WritableRow<UUID> {
 
     @Id
     UUID id;
@@ -81,6 +80,7 @@ class OperationRow {
     OperationRow() {}
 
     OperationRow(Operation operation, Optional<OperationRow> stored, ColumnCipher cipher) {
+        super(stored.isEmpty());
         this.id = operation.id().value();
         this.type = operation.type();
         this.subjectKind = operation.subject().kind();
@@ -99,6 +99,11 @@ class OperationRow {
         this.endedAt = operation.endedAt().map(ColumnCodec::truncateToMicros).orElse(null);
         this.outcome = operation.outcome().orElse(null);
         this.version = operation.version().value();
+    }
+
+    @Override
+    public UUID getId() {
+        return id;
     }
 
     Operation toOperation(ColumnCipher cipher) {
@@ -132,7 +137,7 @@ class OperationRow {
         };
     }
 
-    interface Queries extends Repository<OperationRow, UUID>, JpaSpecificationExecutor<OperationRow> {
+    interface Queries extends RowRepository<OperationRow, UUID>, JpaSpecificationExecutor<OperationRow> {
 
         List<OperationRow> findByStateInOrderByStartedAtAscIdAsc(Collection<OperationState> states);
     }

@@ -16,12 +16,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.hibernate.annotations.ColumnTransformer;
+import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "opinion")
-class OpinionRow {
+class OpinionRow extends WritableRow<OpinionRow.Key> {
 
     @EmbeddedId
     Key key;
@@ -43,13 +43,19 @@ class OpinionRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     OpinionRow() {}
 
-    OpinionRow(NodeOpinion opinion) {
+    OpinionRow(NodeOpinion opinion, boolean isNew) {
+        super(isNew);
         this.key = new Key(opinion.node().value(), opinion.observer().value());
         this.opinion = opinion.opinion();
         this.since = ColumnCodec.truncateToMicros(opinion.since());
         this.evidence = ColumnCodec.write(opinion.evidence());
         this.falls = ColumnCodec.write(opinion.falls());
         this.failedForMillis = opinion.failedFor().toMillis();
+    }
+
+    @Override
+    public OpinionRow.Key getId() {
+        return key;
     }
 
     NodeOpinion toOpinion() {
@@ -68,7 +74,7 @@ class OpinionRow {
             @Column(name = "node_id") String node,
             @Column(name = "observer_id") String observer) {}
 
-    interface Queries extends Repository<OpinionRow, Key> {
+    interface Queries extends RowRepository<OpinionRow, Key> {
 
         @Query("from OpinionRow opinion order by opinion.key.node, opinion.key.observer")
         List<OpinionRow> findAllOrdered();
@@ -82,5 +88,16 @@ class OpinionRow {
 
         @Query("from OpinionRow opinion where opinion.key.node = :node order by opinion.key.observer")
         List<OpinionRow> findByNode(String node);
+
+        @Modifying(clearAutomatically = true)
+        @Query(
+                nativeQuery = true,
+                value = "DELETE FROM opinion WHERE observer_id = :observer AND node_id = ANY(:nodes)")
+        void deleteByObserver(String observer, String[] nodes);
+
+        /** Deletes the observer, which cascades to its opinions. */
+        @Modifying(clearAutomatically = true)
+        @Query(nativeQuery = true, value = "DELETE FROM observer WHERE id = :observer")
+        void deleteWithObserver(String observer);
     }
 }

@@ -148,17 +148,17 @@ final class PostgresChange extends PostgresView implements StateChange {
         Optional<Region> stored = region(region.id());
         requireVersion("region " + region.id(), stored.map(Region::version), region.version());
         Region next = region.withVersion(latest);
-        write(stored.isPresent(), new RegionRow(next));
+        save(tables.regions(), new RegionRow(next, stored.isEmpty()));
         List<ZoneId> storedZones = stored.map(Region::zones).orElse(List.of());
-        storedZones.stream()
-                .filter(zone -> !next.zones().contains(zone))
-                .forEach(zone -> jdbc.sql("DELETE FROM zone WHERE region_id = :region AND id = :zone")
-                        .param("region", next.id().value())
-                        .param("zone", zone.value())
-                        .update());
         for (int position = 0; position < next.zones().size(); position++) {
             ZoneId zone = next.zones().get(position);
-            write(storedZones.contains(zone), new ZoneRow(next.id(), zone, position));
+            save(tables.zones(), new ZoneRow(next.id(), zone, position, !storedZones.contains(zone)));
+        }
+        if (!next.zones().containsAll(storedZones)) {
+            tables.zones()
+                    .deleteAllExcept(
+                            next.id().value(),
+                            next.zones().stream().map(ZoneId::value).toList());
         }
         return next;
     }
@@ -166,30 +166,32 @@ final class PostgresChange extends PostgresView implements StateChange {
     @Override
     public void delete(RegionId region) {
         requireRecorded();
-        delete("DELETE FROM region WHERE id = :id", region.value());
+        checkDeadline();
+        tables.regions().deleteById(region.value());
     }
 
     @Override
     public Cluster put(Cluster cluster) {
-        Optional<ClusterRow> stored = find(ClusterRow.class, cluster.id().value());
+        Optional<ClusterRow> stored = tables.clusters().findById(cluster.id().value());
         requireVersion("cluster " + cluster.id(), stored.map(old -> new Revision(old.version)), cluster.version());
         ClusterRow row = new ClusterRow(cluster.withVersion(latest), stored, cipher);
-        write(stored.isPresent(), row);
+        save(tables.clusters(), row);
         return row.toCluster(cipher);
     }
 
     @Override
     public void delete(ClusterId cluster) {
         requireRecorded();
-        delete("DELETE FROM cluster WHERE id = :id", cluster.value());
+        checkDeadline();
+        tables.clusters().deleteById(cluster.value());
     }
 
     @Override
     public Node put(Node node) {
-        Optional<NodeRow> stored = find(NodeRow.class, node.id().value());
+        Optional<NodeRow> stored = tables.nodes().findById(node.id().value());
         requireVersion("node " + node.id(), stored.map(old -> new Revision(old.version)), node.version());
         NodeRow row = new NodeRow(node.withVersion(latest), stored);
-        write(stored.isPresent(), row);
+        save(tables.nodes(), row);
         return row.toNode();
     }
 
@@ -206,26 +208,8 @@ final class PostgresChange extends PostgresView implements StateChange {
             next.add(new NodeRow(node.withVersion(latest), old));
         }
         checkDeadline();
-        // Use a single statement: writing the largest cluster row by row would hold the lock for seconds.
-        jdbc.sql("""
-                    INSERT INTO node (id, cluster_id, region_id, zone_id, host, port, weight, failover, labels,
-                        admin_state, synchronized_in, version)
-                    SELECT id, cluster, region, zone, host, port, weight, failover, labels,
-                        "adminState", "synchronizedIn", version
-                    FROM jsonb_to_recordset(CAST(:rows AS jsonb)) AS given (id text, cluster text, region text,
-                        zone text, host text, port integer, weight integer, failover jsonb, labels jsonb,
-                        "adminState" text, "synchronizedIn" bigint, version bigint)
-                    ON CONFLICT (id) DO UPDATE SET cluster_id = excluded.cluster_id,
-                        region_id = excluded.region_id, zone_id = excluded.zone_id, host = excluded.host,
-                        port = excluded.port, weight = excluded.weight, failover = excluded.failover,
-                        labels = excluded.labels, admin_state = excluded.admin_state,
-                        synchronized_in = excluded.synchronized_in, version = excluded.version\
-                    """)
-                .param(
-                        "rows",
-                        ColumnCodec.write(next.stream().map(NodeRow::columns).toList()))
-                .update();
-        tables.entities().clear();
+        tables.nodes()
+                .upsertAll(ColumnCodec.write(next.stream().map(NodeRow::columns).toList()));
         return next.stream().map(NodeRow::toNode).toList();
     }
 
@@ -247,8 +231,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void delete(NodeId node) {
-        requireRecorded();
-        delete("DELETE FROM node WHERE id = :id", node.value());
+        deleteNodes(List.of(node));
     }
 
     @Override
@@ -256,10 +239,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         requireRecorded();
         checkDeadline();
         if (!nodes.isEmpty()) {
-            jdbc.sql("DELETE FROM node WHERE id = ANY(:ids)")
-                    .param("ids", toIdArray(nodes))
-                    .update();
-            tables.entities().clear();
+            tables.nodes().deleteByIds(toIdArray(nodes));
         }
     }
 
@@ -267,49 +247,45 @@ final class PostgresChange extends PostgresView implements StateChange {
     public NodeHealth put(NodeHealth health) {
         Optional<NodeHealth> stored = health(health.node());
         requireVersion("health of " + health.node(), stored.map(NodeHealth::version), health.version());
-        NodeHealthRow row = new NodeHealthRow(health.withVersion(latest));
-        write(stored.isPresent(), row);
+        NodeHealthRow row = new NodeHealthRow(health.withVersion(latest), stored.isEmpty());
+        save(tables.health(), row);
         return row.toHealth();
     }
 
     @Override
     public ClusterPrimary put(ClusterPrimary primary) {
         Optional<ClusterPrimaryRow> stored =
-                find(ClusterPrimaryRow.class, primary.cluster().value());
+                tables.primaries().findById(primary.cluster().value());
         requireVersion(
                 "primary of " + primary.cluster(), stored.map(old -> new Revision(old.version)), primary.version());
         ClusterPrimaryRow row = new ClusterPrimaryRow(primary.withVersion(latest), stored);
-        write(stored.isPresent(), row);
+        save(tables.primaries(), row);
         return row.toPrimary();
     }
 
     @Override
     public ClusterSpares put(ClusterSpares spares) {
         Optional<ClusterSparesRow> stored =
-                find(ClusterSparesRow.class, spares.cluster().value());
+                tables.spares().findById(spares.cluster().value());
         requireVersion("spares of " + spares.cluster(), stored.map(old -> new Revision(old.version)), spares.version());
         ClusterSparesRow row = new ClusterSparesRow(spares.withVersion(latest), stored);
-        write(stored.isPresent(), row);
+        save(tables.spares(), row);
         return row.toSpares();
     }
 
     @Override
     public void purgeCache(ClusterId cluster) {
-        write(cachePurge(cluster).isPresent(), new CachePurgeRow(cluster, latest));
+        save(
+                tables.cachePurges(),
+                new CachePurgeRow(cluster, latest, cachePurge(cluster).isEmpty()));
     }
 
     @Override
     public GlobalPause put(GlobalPause pause) {
-        requireVersion("global pause", globalPause().map(GlobalPause::version), pause.version());
-        checkDeadline();
+        Optional<FailoverPauseRow> stored = tables.pause().findById(FailoverPauseRow.KEY);
+        requireVersion("global pause", stored.map(old -> new Revision(old.version)), pause.version());
         GlobalPause next = pause.withVersion(latest);
-        jdbc.sql("""
-                    INSERT INTO failover_pause (pause, version) VALUES (CAST(:pause AS jsonb), :version)
-                    ON CONFLICT (singleton) DO UPDATE SET pause = excluded.pause, version = excluded.version\
-                    """)
-                .param("pause", ColumnCodec.write(next.pause()))
-                .param("version", next.version().value())
-                .update();
+        save(tables.pause(), new FailoverPauseRow(next, stored));
         return next;
     }
 
@@ -317,7 +293,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public void deleteGlobalPause() {
         requireRecorded();
         checkDeadline();
-        jdbc.sql("DELETE FROM failover_pause").update();
+        tables.pause().deleteAll();
     }
 
     @Override
@@ -367,41 +343,31 @@ final class PostgresChange extends PostgresView implements StateChange {
         }
         @Nullable
         String[] keys = column(resources, resource -> type.idOf(resource).key());
-        Map<String, StoredDocument> stored = documentsById(
-                jdbc.sql("SELECT key, version, document FROM resource WHERE kind = :kind AND key = ANY(:keys)")
-                        .param("kind", type.kind())
-                        .param("keys", keys));
+        Map<String, ResourceRow> stored = new HashMap<>();
+        tables.resources().findByKeys(type.kind(), keys).forEach(row -> stored.put(row.id.name(), row));
         List<T> next = new ArrayList<>();
         List<ResourceRow> rows = new ArrayList<>();
         for (T resource : resources) {
             ResourceType.Id id = type.idOf(resource);
-            Optional<StoredDocument> old = Optional.ofNullable(stored.get(id.key()));
+            Optional<ResourceRow> old = Optional.ofNullable(stored.get(id.key()));
             requireVersion(
                     id.toString(),
-                    old.map(StoredDocument::version),
+                    old.map(row -> new Revision(row.version)),
                     type.version().apply(resource));
             next.add(type.withVersion().apply(resource, latest));
-            rows.add(new ResourceRow(type, next.getLast(), old.map(StoredDocument::json), cipher));
+            rows.add(new ResourceRow(type, next.getLast(), old.map(row -> row.document), cipher));
         }
         checkDeadline();
-        jdbc.sql("""
-                    INSERT INTO resource (kind, version, key, cluster_id, region_id, parent_kind, parent_key, document)
-                    SELECT :kind, :version, * FROM unnest(:keys, :cluster, :region, :parentKind, :parentKey,
-                        CAST(:document AS jsonb[]))
-                    ON CONFLICT (kind, key) DO UPDATE SET cluster_id = excluded.cluster_id,
-                        region_id = excluded.region_id, parent_kind = excluded.parent_kind,
-                        parent_key = excluded.parent_key, document = excluded.document, version = excluded.version\
-                    """)
-                .param("kind", type.kind())
-                .param("version", latest.value())
-                .param("keys", keys)
-                .param("cluster", column(rows, row -> row.cluster))
-                .param("region", column(rows, row -> row.region))
-                .param("parentKind", column(rows, row -> row.parentKind))
-                .param("parentKey", column(rows, row -> row.parentKey))
-                .param("document", column(rows, row -> row.document))
-                .update();
-        tables.entities().clear();
+        tables.resources()
+                .upsertAll(
+                        type.kind(),
+                        latest.value(),
+                        keys,
+                        column(rows, row -> row.cluster),
+                        column(rows, row -> row.region),
+                        column(rows, row -> row.parentKind),
+                        column(rows, row -> row.parentKey),
+                        column(rows, row -> row.document));
         return next;
     }
 
@@ -410,11 +376,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         requireRecorded();
         checkDeadline();
         if (!ids.isEmpty()) {
-            jdbc.sql("DELETE FROM resource WHERE (kind, key) IN (SELECT * FROM unnest(:kinds, :keys))")
-                    .param("kinds", column(ids, ResourceType.Id::kind))
-                    .param("keys", column(ids, ResourceType.Id::key))
-                    .update();
-            tables.entities().clear();
+            tables.resources().deleteByKeys(column(ids, ResourceType.Id::kind), column(ids, ResourceType.Id::key));
         }
     }
 
@@ -447,7 +409,8 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public Operation put(Operation operation) {
-        Optional<OperationRow> stored = find(OperationRow.class, operation.id().value());
+        Optional<OperationRow> stored =
+                tables.operations().findById(operation.id().value());
         requireVersion(
                 "operation " + operation.id(), stored.map(old -> new Revision(old.version)), operation.version());
         // Changes are serialized, so no other operation can take a lock after this check.
@@ -457,7 +420,7 @@ final class PostgresChange extends PostgresView implements StateChange {
             throw new IllegalStateException("another operation holds one of the locks " + operation.locks());
         }
         OperationRow row = new OperationRow(operation.withVersion(latest), stored, cipher);
-        write(stored.isPresent(), row);
+        save(tables.operations(), row);
         return row.toOperation(cipher);
     }
 
@@ -475,16 +438,13 @@ final class PostgresChange extends PostgresView implements StateChange {
     public void put(NodeOpinion opinion) {
         boolean known = opinionsOn(opinion.node()).stream()
                 .anyMatch(stored -> stored.observer().equals(opinion.observer()));
-        write(known, new OpinionRow(opinion));
+        save(tables.opinions(), new OpinionRow(opinion, !known));
     }
 
     @Override
     public void withdrawOpinions(ObserverId observer, Collection<NodeId> nodes) {
         if (!nodes.isEmpty()) {
-            jdbc.sql("DELETE FROM opinion WHERE observer_id = :observer AND node_id = ANY(:nodes)")
-                    .param("observer", observer.value())
-                    .param("nodes", toIdArray(nodes))
-                    .update();
+            tables.opinions().deleteByObserver(observer.value(), toIdArray(nodes));
         }
     }
 
@@ -500,7 +460,8 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void deleteObserver(ObserverId observer) {
-        delete("DELETE FROM observer WHERE id = :id", observer.value());
+        checkDeadline();
+        tables.opinions().deleteWithObserver(observer.value());
     }
 
     @Override
@@ -572,24 +533,9 @@ final class PostgresChange extends PostgresView implements StateChange {
         }
     }
 
-    /**
-     * Flushes immediately so that constraint violations fail here, and clears the persistence context so that reads see
-     * the write.
-     */
-    private void write(boolean isStored, Object row) {
+    /** Writes immediately, so that a constraint violation fails here and every later statement sees the row. */
+    private <R> void save(RowRepository<R, ?> table, R row) {
         checkDeadline();
-        if (isStored) {
-            tables.entities().merge(row);
-        } else {
-            tables.entities().persist(row);
-        }
-        tables.entities().flush();
-        tables.entities().clear();
-    }
-
-    private void delete(String sql, String id) {
-        checkDeadline();
-        jdbc.sql(sql).param("id", id).update();
-        tables.entities().clear();
+        table.saveAndFlush(row);
     }
 }

@@ -119,7 +119,8 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<Region> region(RegionId id) {
-        return find(RegionRow.class, id.value())
+        return tables.regions()
+                .findById(id.value())
                 .map(region -> region.toRegion(tables.zones().findByRegion(id.value())));
     }
 
@@ -130,14 +131,12 @@ class PostgresView implements StateView {
 
     @Override
     public Set<ClusterId> clusterIds() {
-        return jdbc.sql("SELECT id FROM cluster")
-                .query((row, number) -> new ClusterId(row.getString("id")))
-                .set();
+        return tables.clusters().findAllIds().stream().map(ClusterId::new).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
     public Optional<Cluster> cluster(ClusterId id) {
-        return find(ClusterRow.class, id.value()).map(row -> row.toCluster(cipher));
+        return tables.clusters().findById(id.value()).map(row -> row.toCluster(cipher));
     }
 
     @Override
@@ -152,7 +151,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<Node> node(NodeId id) {
-        return find(NodeRow.class, id.value()).map(NodeRow::toNode);
+        return tables.nodes().findById(id.value()).map(NodeRow::toNode);
     }
 
     @Override
@@ -172,7 +171,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<NodeHealth> health(NodeId node) {
-        return find(NodeHealthRow.class, node.value()).map(NodeHealthRow::toHealth);
+        return tables.health().findById(node.value()).map(NodeHealthRow::toHealth);
     }
 
     @Override
@@ -187,7 +186,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<ClusterPrimary> primary(ClusterId cluster) {
-        return find(ClusterPrimaryRow.class, cluster.value()).map(ClusterPrimaryRow::toPrimary);
+        return tables.primaries().findById(cluster.value()).map(ClusterPrimaryRow::toPrimary);
     }
 
     @Override
@@ -197,7 +196,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<ClusterSpares> spares(ClusterId cluster) {
-        return find(ClusterSparesRow.class, cluster.value()).map(ClusterSparesRow::toSpares);
+        return tables.spares().findById(cluster.value()).map(ClusterSparesRow::toSpares);
     }
 
     @Override
@@ -209,16 +208,12 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<Revision> cachePurge(ClusterId cluster) {
-        return find(CachePurgeRow.class, cluster.value()).map(row -> new Revision(row.revision));
+        return tables.cachePurges().findById(cluster.value()).map(row -> new Revision(row.revision));
     }
 
     @Override
     public Optional<GlobalPause> globalPause() {
-        return jdbc.sql("SELECT pause, version FROM failover_pause")
-                .query((row, number) -> new GlobalPause(
-                        ColumnCodec.read(row.getString("pause"), ClusterPrimary.Pause.class),
-                        new Revision(row.getLong("version"))))
-                .optional();
+        return tables.pause().findById(FailoverPauseRow.KEY).map(FailoverPauseRow::toPause);
     }
 
     @Override
@@ -230,7 +225,7 @@ class PostgresView implements StateView {
 
     @Override
     public <T> Optional<T> resource(ResourceType<T> type, Object... key) {
-        return find(ResourceRow.class, ResourceRow.Key.of(type.id(key))).map(row -> row.toResource(type, cipher));
+        return tables.resources().findById(ResourceRow.Key.of(type.id(key))).map(row -> row.toResource(type, cipher));
     }
 
     @Override
@@ -277,7 +272,7 @@ class PostgresView implements StateView {
         // An import skips revisions. Only a prefix is pruned, so nothing is missing after an event that still exists.
         boolean complete = !events.isEmpty()
                 && (events.getFirst().revision().equals(known.next())
-                        || find(JournalRow.class, known.value()).isPresent());
+                        || tables.journal().findById(known.value()).isPresent());
         return complete ? Optional.of(events) : Optional.empty();
     }
 
@@ -289,7 +284,7 @@ class PostgresView implements StateView {
 
     @Override
     public Optional<Operation> operation(OperationId id) {
-        return find(OperationRow.class, id.value()).map(row -> row.toOperation(cipher));
+        return tables.operations().findById(id.value()).map(row -> row.toOperation(cipher));
     }
 
     @Override
@@ -349,17 +344,6 @@ class PostgresView implements StateView {
 
     static String[] toIdArray(Collection<NodeId> ids) {
         return ids.stream().map(NodeId::value).toArray(String[]::new);
-    }
-
-    /** Uses a query, because {@code EntityManager.find} in Hibernate 7.4.13 returns null if the session ends. */
-    <R> Optional<R> find(Class<R> type, Object id) {
-        return tables
-                .entities()
-                .createQuery("from " + type.getName() + " e where id(e) = :id", type)
-                .setParameter("id", id)
-                .getResultList()
-                .stream()
-                .findFirst();
     }
 
     private static <R> List<R> findLatest(

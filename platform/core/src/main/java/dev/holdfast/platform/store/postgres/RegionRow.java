@@ -10,11 +10,12 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.List;
 import org.hibernate.annotations.ColumnTransformer;
-import org.springframework.data.repository.Repository;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.Query;
 
 @Entity
 @Table(name = "region")
-class RegionRow {
+class RegionRow extends WritableRow<String> {
 
     @Id
     String id;
@@ -30,11 +31,17 @@ class RegionRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     RegionRow() {}
 
-    RegionRow(Region region) {
+    RegionRow(Region region, boolean isNew) {
+        super(isNew);
         this.id = region.id().value();
         this.displayName = region.displayName();
         this.labels = ColumnCodec.write(region.labels());
         this.version = region.version().value();
+    }
+
+    @Override
+    public String getId() {
+        return id;
     }
 
     Region toRegion(List<ZoneRow> zones) {
@@ -46,8 +53,12 @@ class RegionRow {
                 new Revision(version));
     }
 
-    interface Queries extends Repository<RegionRow, String> {
+    interface Queries extends RowRepository<RegionRow, String> {
 
         List<RegionRow> findAllByOrderById();
+
+        @Modifying(clearAutomatically = true)
+        @Query("delete from RegionRow where id = :id")
+        void deleteById(String id);
     }
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Sort;
+import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
-import org.springframework.data.repository.Repository;
 import tools.jackson.databind.JsonNode;
 
 @Entity
@@ -85,12 +85,40 @@ class ResourceRow {
         }
     }
 
-    interface Queries extends Repository<ResourceRow, Key> {
+    interface Queries extends RowRepository<ResourceRow, Key> {
 
         @Query("select r from ResourceRow r where r.id.kind = :kind and r.id.name >= :lower and r.id.name < :upper")
         List<ResourceRow> findRange(String kind, String lower, String upper, Sort sort, Limit limit);
 
         @Query("select r from ResourceRow r order by r.id.kind, r.id.name")
         List<ResourceRow> findAllOrdered();
+
+        @Query(nativeQuery = true, value = "SELECT * FROM resource WHERE kind = :kind AND key = ANY(:keys)")
+        List<ResourceRow> findByKeys(String kind, @Nullable String[] keys);
+
+        /** Writes rows of one kind. Each array has one element for each row. */
+        @Modifying(clearAutomatically = true)
+        @Query(nativeQuery = true, value = """
+                INSERT INTO resource (kind, version, key, cluster_id, region_id, parent_kind, parent_key, document)
+                SELECT :kind, :version, * FROM unnest(:keys, :cluster, :region, :parentKind, :parentKey,
+                    CAST(:document AS jsonb[]))
+                ON CONFLICT (kind, key) DO UPDATE SET cluster_id = excluded.cluster_id,
+                    region_id = excluded.region_id, parent_kind = excluded.parent_kind,
+                    parent_key = excluded.parent_key, document = excluded.document, version = excluded.version""")
+        void upsertAll(
+                String kind,
+                long version,
+                @Nullable String[] keys,
+                @Nullable String[] cluster,
+                @Nullable String[] region,
+                @Nullable String[] parentKind,
+                @Nullable String[] parentKey,
+                @Nullable String[] document);
+
+        @Modifying(clearAutomatically = true)
+        @Query(
+                nativeQuery = true,
+                value = "DELETE FROM resource WHERE (kind, key) IN (SELECT * FROM unnest(:kinds, :keys))")
+        void deleteByKeys(@Nullable String[] kinds, @Nullable String[] keys);
     }
 }

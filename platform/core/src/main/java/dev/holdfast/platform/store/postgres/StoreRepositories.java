@@ -1,11 +1,9 @@
 package dev.holdfast.platform.store.postgres;
 
-import jakarta.persistence.EntityManager;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Provides access to the tables. All components participate in the current transaction. */
 record StoreRepositories(
-        EntityManager entities,
         JdbcClient jdbc,
         RegionRow.Queries regions,
         ZoneRow.Queries zones,
@@ -18,4 +16,5 @@ record StoreRepositories(
         ClusterPrimaryRow.Queries primaries,
         ClusterSparesRow.Queries spares,
         CachePurgeRow.Queries cachePurges,
+        FailoverPauseRow.Queries pause,
         ResourceRow.Queries resources) {}

@@ -8,12 +8,12 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.util.List;
+import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
-import org.springframework.data.repository.Repository;
 
 @Entity
 @Table(name = "zone")
-class ZoneRow {
+class ZoneRow extends WritableRow<ZoneRow.Key> {
 
     @EmbeddedId
     Key key;
@@ -23,20 +23,30 @@ class ZoneRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ZoneRow() {}
 
-    ZoneRow(RegionId region, ZoneId zone, int position) {
+    ZoneRow(RegionId region, ZoneId zone, int position, boolean isNew) {
+        super(isNew);
         this.key = new Key(zone.value(), region.value());
         this.position = position;
+    }
+
+    @Override
+    public ZoneRow.Key getId() {
+        return key;
     }
 
     @Embeddable
     record Key(String id, @Column(name = "region_id") String region) {}
 
-    interface Queries extends Repository<ZoneRow, Key> {
+    interface Queries extends RowRepository<ZoneRow, Key> {
 
         @Query("from ZoneRow zone order by zone.key.region, zone.position")
         List<ZoneRow> findAllOrdered();
 
         @Query("from ZoneRow zone where zone.key.region = :region order by zone.position")
         List<ZoneRow> findByRegion(String region);
+
+        @Modifying(clearAutomatically = true)
+        @Query("delete from ZoneRow zone where zone.key.region = :region and zone.key.id not in :zones")
+        void deleteAllExcept(String region, List<String> zones);
     }
 }
