@@ -221,10 +221,9 @@ class RecoveryIT {
     private static void awaitProtected(CompactInstallation installation) {
         eventually("the archiving parameters are rolled out")
                 .until(
-                        () -> installation.database().primary(),
-                        primary -> primary.at("/maintenanceTasks/rollout/stage")
-                                .asString("")
-                                .equals("DONE"));
+                        () -> installation.control().get(DatabaseControl.CLUSTER + "/parameters"),
+                        parameters ->
+                                parameters.at("/rollout/stage").asString("").equals("DONE"));
         installation.database().awaitHealthy(TIMEOUT);
         eventually("the backups have no problem")
                 .until(
