@@ -19,6 +19,7 @@ import { operationPage } from "./pages/operation.js";
 import { operationsPage } from "./pages/operations.js";
 import { overviewPage } from "./pages/overview.js";
 import { storePage } from "./pages/store.js";
+import { versionsPage } from "./pages/versions.js";
 import { clearQueries, dropUnusedQueries } from "./queries.js";
 import { onRender, requestRender } from "./rendering.js";
 import { currentRoute } from "./router.js";
@@ -38,6 +39,7 @@ const SECTIONS = [
   { path: "drills", parent: "dr-plans", detail: drillPage },
   { path: "operations", label: "Operations", page: operationsPage, detail: operationPage },
   { path: "store", label: "Store", page: storePage },
+  { path: "versions", label: "Versions", page: versionsPage },
   { path: "journal", label: "Journal", page: journalPage },
 ];
 

@@ -37,6 +37,7 @@ import dev.holdfast.cli.session.Environment;
 import dev.holdfast.cli.session.Session;
 import dev.holdfast.cli.status.StatusCommand;
 import dev.holdfast.cli.status.StoreCommand;
+import dev.holdfast.cli.status.VersionCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -158,7 +159,8 @@ public final class Holdfast {
                 new WaitCommand(session),
                 new ApproveCommand(session),
                 new DiscardCommand(session),
-                new CancelCommand(session));
+                new CancelCommand(session),
+                new VersionCommand(session));
     }
 
     private static int reportUsage(Terminal terminal, ParameterException error) {

@@ -1,7 +1,6 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.api.feed.RoutingState;
-import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
@@ -108,7 +107,7 @@ class RoutingConfiguration {
 
     @Bean
     SnapshotFile snapshotFile(GatewaySettings settings) {
-        return new SnapshotFile(settings.snapshotFile(), HoldfastJson.jsonMapper());
+        return new SnapshotFile(settings.snapshotFile());
     }
 
     @Bean

@@ -1,5 +1,9 @@
 package dev.holdfast.region;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.List;
+import dev.holdfast.platform.store.ReplicaReports;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -44,6 +48,22 @@ public @interface WithInMemoryStore {
         @Bean
         SettableClock clock() {
             return new SettableClock();
+        }
+
+        @Bean
+        ReplicaReports replicaReports() {
+            Map<String, ReplicaReports.Report> reports = new ConcurrentHashMap<>();
+            return new ReplicaReports() {
+                @Override
+                public void publish(String replica, Report report) {
+                    reports.put(replica, report);
+                }
+
+                @Override
+                public List<Report> current() {
+                    return List.copyOf(reports.values());
+                }
+            };
         }
 
         @Bean

@@ -2,6 +2,7 @@ package dev.holdfast.failover.agent;
 
 import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.ReportUpdate;
+import dev.holdfast.api.json.HoldfastJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,13 +13,14 @@ import java.util.function.Consumer;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the updates that one agent sends over one response. */
 @FunctionalInterface
 public interface ReportStream {
+
+    /** Ignores the fields that an agent of a later version adds. */
+    ObjectReader UPDATE_READER = HoldfastJson.tolerantMapper().readerFor(ReportUpdate.class);
 
     /**
      * Passes each update to the listener, and returns when the agent ends the stream. An interrupt cancels it.
@@ -28,15 +30,13 @@ public interface ReportStream {
      */
     void read(Optional<Long> epoch, Duration interval, Consumer<ReportUpdate> listener);
 
-    /** Returns a stream that reads from the API, and ignores the fields that a newer agent adds. */
-    static ReportStream of(AgentStreamApi api, JsonMapper mapper) {
-        ObjectReader reader =
-                mapper.readerFor(ReportUpdate.class).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    /** Returns a stream that reads from the API. */
+    static ReportStream of(AgentStreamApi api) {
         return (epoch, interval, listener) -> {
             try (BufferedReader lines = new BufferedReader(new InputStreamReader(
                     api.updates(epoch, Math.toIntExact(interval.toMillis())), StandardCharsets.UTF_8))) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    listener.accept(reader.readValue(line));
+                    listener.accept(UPDATE_READER.readValue(line));
                 }
             } catch (IOException e) {
                 throw new ResourceAccessException("The report stream broke: " + e.getMessage(), e);

@@ -39,11 +39,10 @@ class BackupConfiguration {
 
     @Bean
     JobClient jobClient(RestClient.Builder builder, Credentials credentials, SecretFiles secrets) {
-        HttpClients clients =
-                new HttpClients(HttpClients.sendingSecrets(builder, secrets), CONNECT_TIMEOUT, credentials);
+        HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, credentials);
         Map<Endpoint, BackupAgentApi> agents = new ConcurrentHashMap<>();
         return new JobClient(address -> agents.computeIfAbsent(
-                address, _ -> clients.agentClient(BackupAgentApi.class, address, RESPONSE_TIMEOUT)));
+                address, _ -> clients.agentClient(BackupAgentApi.class, address, RESPONSE_TIMEOUT, secrets)));
     }
 
     @Bean

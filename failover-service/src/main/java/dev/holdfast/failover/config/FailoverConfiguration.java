@@ -2,6 +2,7 @@ package dev.holdfast.failover.config;
 
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.AgentStreamApi;
+import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.agent.ReportStream;
@@ -21,6 +22,7 @@ import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.secret.SecretFiles;
+import dev.holdfast.platform.signal.ProcessSource;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,7 +36,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
@@ -42,9 +43,17 @@ import tools.jackson.databind.json.JsonMapper;
 class FailoverConfiguration {
 
     @Bean
-    AgentClientFactory agentCalls(
-            RestClient.Builder builder, FailoverSettings settings, Credentials credentials, JsonMapper mapper) {
-        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), credentials);
+    HttpClients agentClients(RestClient.Builder builder, FailoverSettings settings, Credentials credentials) {
+        return new HttpClients(builder, settings.connectTimeout(), credentials);
+    }
+
+    @Bean
+    ProcessSource nodeAgentProcesses(HttpClients agentClients) {
+        return () -> agentClients.recentAgents(ProcessView.NODE_AGENT);
+    }
+
+    @Bean
+    AgentClientFactory agentCalls(HttpClients clients, FailoverSettings settings) {
         record Key(Endpoint address, Duration timeout) {}
         Map<Key, AgentApi> agents = new ConcurrentHashMap<>();
         Map<Endpoint, ReportStream> streams = new ConcurrentHashMap<>();
@@ -64,8 +73,7 @@ class FailoverConfiguration {
             public Optional<ReportStream> streamFor(Endpoint address) {
                 Duration timeout = AgentStreamApi.MAX_DURATION.multipliedBy(2);
                 return Optional.of(streams.computeIfAbsent(
-                        address,
-                        _ -> ReportStream.of(clients.agentClient(AgentStreamApi.class, address, timeout), mapper)));
+                        address, _ -> ReportStream.of(clients.agentClient(AgentStreamApi.class, address, timeout))));
             }
         };
     }

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.drplan;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.holdfast.api.ApplicationScale;
 import dev.holdfast.api.RoutingControlRequest;
 import dev.holdfast.failover.drplan.decision.RegionReport;
@@ -24,7 +23,6 @@ import org.springframework.web.service.annotation.PutExchange;
 public interface RegionServiceApi {
 
     /** The part of region-service's {@code EvacuationView} that plans use. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     record EvacuationStatus(
             String id,
             String phase,

@@ -10,7 +10,6 @@ import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReportUpdate;
-import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.failover.promotion.model.NodeObservation.Freshness;
 import dev.holdfast.failover.promotion.model.NodeObservation.Postgres;
 import dev.holdfast.model.id.ClusterId;
@@ -200,7 +199,7 @@ class ReportStreamTest {
                             AgentStreamApi.class,
                             new Endpoint("127.0.0.1", server.getLocalPort()),
                             Duration.ofHours(1));
-            ReportStream stream = ReportStream.of(api, HoldfastJson.jsonMapper());
+            ReportStream stream = ReportStream.of(api);
             Semaphore received = new Semaphore(0);
             FutureTask<Boolean> reading =
                     new FutureTask<>(() -> stream.read(Optional.empty(), INTERVAL, _ -> received.release()), true);
@@ -225,8 +224,8 @@ class ReportStreamTest {
     @Test
     void readerIgnoresUnknownFieldsAndRejectsTruncatedLine() {
         String lines = "{\"sequence\":7,\"uptime\":\"3s\",\"added\":1}\n{\"sequence\":8,\"upt";
-        ReportStream stream = ReportStream.of(
-                (_, _) -> new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)), HoldfastJson.jsonMapper());
+        ReportStream stream =
+                ReportStream.of((_, _) -> new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)));
         List<ReportUpdate> updates = new ArrayList<>();
 
         assertThatThrownBy(() -> stream.read(Optional.empty(), INTERVAL, updates::add))

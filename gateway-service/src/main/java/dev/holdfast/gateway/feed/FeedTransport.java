@@ -3,6 +3,7 @@ package dev.holdfast.gateway.feed;
 import dev.holdfast.api.feed.RoutingPoll;
 import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.platform.client.CallFailures;
 import dev.holdfast.platform.client.Credentials;
 import java.io.BufferedReader;
@@ -21,7 +22,6 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 
 /**
@@ -37,9 +37,7 @@ public final class FeedTransport {
     private final Credentials credentials;
 
     /** Ignores unknown fields, because control services may be upgraded before gateways. */
-    private final ObjectReader reader = HoldfastJson.jsonMapper()
-            .readerFor(RoutingUpdate.class)
-            .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private final ObjectReader reader = HoldfastJson.tolerantMapper().readerFor(RoutingUpdate.class);
 
     /**
      * Creates the transport.
@@ -69,6 +67,7 @@ public final class FeedTransport {
         connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Accept", "application/x-ndjson, application/json");
+        connection.setRequestProperty(Version.HEADER, Version.CURRENT.value());
         credentials.token().get().ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
         if (connection instanceof HttpsURLConnection https) {
             credentials.tls().ifPresent(tls -> https.setSSLSocketFactory(tls.socketFactory()));

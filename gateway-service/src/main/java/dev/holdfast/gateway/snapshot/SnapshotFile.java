@@ -2,6 +2,7 @@ package dev.holdfast.gateway.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.holdfast.api.feed.RoutingState;
+import dev.holdfast.api.json.HoldfastJson;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,7 +45,7 @@ public final class SnapshotFile {
     private static final int BUFFER_SIZE = 64 * 1024;
 
     private final Path file;
-    private final JsonMapper json;
+    private final JsonMapper json = HoldfastJson.tolerantMapper();
     private final ObjectWriter writer;
 
     /**
@@ -61,9 +62,8 @@ public final class SnapshotFile {
         }
     }
 
-    public SnapshotFile(Path file, JsonMapper json) {
+    public SnapshotFile(Path file) {
         this.file = file.toAbsolutePath();
-        this.json = json;
         this.writer = json.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET);
     }
 

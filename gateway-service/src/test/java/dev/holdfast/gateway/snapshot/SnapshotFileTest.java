@@ -136,6 +136,6 @@ class SnapshotFileTest {
     }
 
     private SnapshotFile file() {
-        return new SnapshotFile(directory.resolve("deep/snapshot.json"), HoldfastJson.jsonMapper());
+        return new SnapshotFile(directory.resolve("deep/snapshot.json"));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.feed.RoutingState;
-import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.feed.RoutingProjection;
@@ -38,7 +37,7 @@ class SnapshotWriterTest {
     @BeforeEach
     void start() {
         obstacle = directory.resolve("snapshot.json.new/in-the-way");
-        file = new SnapshotFile(directory.resolve("snapshot.json"), HoldfastJson.jsonMapper());
+        file = new SnapshotFile(directory.resolve("snapshot.json"));
         writer = new SnapshotWriter(file, InstantSource.system(), Executors.newSingleThreadScheduledExecutor(), meters);
     }
 

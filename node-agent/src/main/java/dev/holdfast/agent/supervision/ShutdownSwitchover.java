@@ -41,8 +41,7 @@ public final class ShutdownSwitchover {
         void switchover(@PathVariable ClusterId cluster, @RequestBody Request request);
     }
 
-    /** A cluster's primary. Other fields are ignored, because the control plane can be newer during an upgrade. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
+    /** The fields of a cluster's primary that the agent needs. */
     public record PrimaryStatus(NodeId primary, boolean confirmed, FailoverPhase phase, long epoch) {}
 
     /** A switchover request. The epoch prevents a delayed request from demoting the next primary. */

@@ -1,5 +1,6 @@
 package dev.holdfast.api.feed;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FencingToken;
 import java.util.Set;
@@ -25,6 +26,7 @@ public record PostgresPrimary(
         /** The node is being promoted, and receives connections as soon as it accepts clients. */
         PROMOTING,
         /** The node may be replaced, or is not confirmed as primary. */
+        @JsonEnumDefaultValue
         UNCONFIRMED
     }
 }

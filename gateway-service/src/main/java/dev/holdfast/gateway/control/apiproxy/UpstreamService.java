@@ -67,6 +67,7 @@ public enum UpstreamService {
                 Optional.of(segments.length > 2 && CLUSTER_OPERATION_PATHS.contains(segments[2]) ? FAILOVER : REGION);
             case "regions",
                     "journal",
+                    "processes",
                     "routing-controls",
                     "safety-rules",
                     "hosts",

@@ -4,11 +4,16 @@ import dev.holdfast.api.feed.RoutingPoll;
 import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.version.ProcessView;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.signal.ProcessSource;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +36,18 @@ import tools.jackson.databind.json.JsonMapper;
 @Hidden
 @RestController
 @RequestMapping(RoutingUpdate.PATH)
-final class RoutingFeedController implements ApplicationListener<ContextClosedEvent> {
+final class RoutingFeedController implements ApplicationListener<ContextClosedEvent>, ProcessSource {
 
     private static final Logger log = LoggerFactory.getLogger(RoutingFeedController.class);
 
     static final int MAX_GATEWAYS = 1_000;
     private static final int MAX_GATEWAY_ID_LENGTH = 300;
+
+    /** Longer than the {@link UpdateStream} that responds to one poll. */
+    static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(30);
+
+    /** Gateways are not declared, so one that was stopped cannot be told from one that is cut off. */
+    static final Duration LISTED_FOR = Duration.ofMinutes(5);
 
     private final RoutingFeed feed;
     private final JsonMapper mapper;
@@ -46,7 +57,7 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
     /** The last poll of each gateway, oldest first. */
     private final SequencedMap<String, LastPoll> polls = new LinkedHashMap<>();
 
-    private record LastPoll(Revision applied, long atNanos) {}
+    private record LastPoll(Revision applied, Optional<Version> version, long atNanos) {}
 
     /**
      * The last acknowledgment from a gateway.
@@ -70,6 +81,7 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
             @RequestParam(defaultValue = "") String stream,
             @RequestParam(defaultValue = "0") long after,
             @RequestHeader(name = HttpHeaders.ACCEPT, defaultValue = "") String accept,
+            @RequestHeader(name = Version.HEADER, defaultValue = "") String version,
             HttpServletResponse response)
             throws InterruptedException {
         if (gateway.isEmpty() || gateway.length() > MAX_GATEWAY_ID_LENGTH) {
@@ -79,7 +91,7 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
                     "must have 1 to " + MAX_GATEWAY_ID_LENGTH + " characters (got " + gateway.length() + ")");
         }
         RoutingPoll poll = new RoutingPoll(gateway, revision("applied", applied), stream, revision("after", after));
-        acknowledge(poll);
+        acknowledge(poll, Version.parse(version));
         RoutingUpdate first = feed.poll(poll);
         boolean streaming = accept.contains(MediaType.APPLICATION_NDJSON_VALUE);
         response.setContentType(streaming ? MediaType.APPLICATION_NDJSON_VALUE : MediaType.APPLICATION_JSON_VALUE);
@@ -109,8 +121,26 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
                 .toList();
     }
 
-    synchronized void acknowledge(RoutingPoll poll) {
-        polls.putLast(poll.gateway(), new LastPoll(poll.applied(), nanoClock.getAsLong()));
+    @Override
+    public synchronized List<ProcessView> processes() {
+        List<ProcessView> gateways = new ArrayList<>();
+        polls.forEach((gateway, poll) -> {
+            Duration age = Duration.ofNanos(nanoClock.getAsLong() - poll.atNanos());
+            if (age.compareTo(LISTED_FOR) < 0) {
+                boolean reachable = age.compareTo(UNREACHABLE_AFTER) < 0;
+                gateways.add(ProcessView.observed(
+                        ProcessView.GATEWAY,
+                        gateway,
+                        reachable,
+                        poll.version(),
+                        Instant.now().minus(age)));
+            }
+        });
+        return gateways;
+    }
+
+    synchronized void acknowledge(RoutingPoll poll, Optional<Version> version) {
+        polls.putLast(poll.gateway(), new LastPoll(poll.applied(), version, nanoClock.getAsLong()));
         if (polls.size() > MAX_GATEWAYS) {
             polls.pollFirstEntry();
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.signal;
 
+import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Periodically publishes this replica's signals. A report without signals still shows that the replica is live. */
+/** Periodically publishes this replica's signals and processes. A report without signals still shows that the replica is live. */
 public final class ReplicaReporter implements Reconciler<String> {
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -20,15 +21,22 @@ public final class ReplicaReporter implements Reconciler<String> {
     private final String service;
     private final String replica;
     private final List<SignalSource> sources;
+    private final List<ProcessSource> processSources;
     private final InstantSource clock;
     private volatile Optional<Instant> failingSince = Optional.empty();
 
     public ReplicaReporter(
-            ReplicaReports reports, String service, String replica, List<SignalSource> sources, InstantSource clock) {
+            ReplicaReports reports,
+            String service,
+            String replica,
+            List<SignalSource> sources,
+            List<ProcessSource> processSources,
+            InstantSource clock) {
         this.reports = reports;
         this.service = service;
         this.replica = replica;
         this.sources = List.copyOf(sources);
+        this.processSources = List.copyOf(processSources);
         this.clock = clock;
     }
 
@@ -52,8 +60,11 @@ public final class ReplicaReporter implements Reconciler<String> {
         Instant startedAt = clock.instant();
         List<Signal> signals =
                 sources.stream().flatMap(source -> source.signals().stream()).toList();
+        List<ProcessView> processes = processSources.stream()
+                .flatMap(source -> source.processes().stream())
+                .toList();
         try {
-            reports.publish(replica, new ReplicaReports.Report(service, signals));
+            reports.publish(replica, new ReplicaReports.Report(service, signals, processes));
         } catch (RuntimeException e) {
             failingSince = Optional.of(failingSince.orElse(startedAt));
             throw e;

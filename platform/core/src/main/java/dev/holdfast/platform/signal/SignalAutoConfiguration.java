@@ -1,5 +1,7 @@
 package dev.holdfast.platform.signal;
 
+import dev.holdfast.api.version.ProcessView;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.model.alert.Signal;
 import dev.holdfast.platform.client.Credentials;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -30,13 +33,25 @@ public class SignalAutoConfiguration {
 
     @Bean
     ReplicaReporter replicaReporter(
-            ReplicaReports reports, ReconcilerRuntime runtime, Environment environment, List<SignalSource> sources) {
+            ReplicaReports reports,
+            ReconcilerRuntime runtime,
+            Environment environment,
+            List<SignalSource> sources,
+            List<ProcessSource> processes) {
         return new ReplicaReporter(
                 reports,
                 environment.getRequiredProperty("spring.application.name"),
                 runtime.holder(),
                 sources,
+                processes,
                 Clock.systemUTC());
+    }
+
+    @Bean
+    ProcessSource ownProcess(Environment environment) {
+        String service = environment.getRequiredProperty("spring.application.name");
+        String id = environment.getProperty("HOSTNAME", service) + "-" + UUID.randomUUID();
+        return () -> List.of(ProcessView.observed(service, id, true, Optional.of(Version.CURRENT), Instant.now()));
     }
 
     /** Reports when the certificate of this replica expires, if it uses TLS. */

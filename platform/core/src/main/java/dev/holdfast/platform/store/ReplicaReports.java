@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store;
 
+import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.alert.Signal;
 import java.time.Duration;
 import java.util.List;
@@ -18,10 +19,17 @@ public interface ReplicaReports {
      * The measurements of one replica.
      *
      * @param service the application name, such as {@code failover-service}
+     * @param processes the replica itself, and the gateways and agents that it is in contact with
      */
-    record Report(String service, List<Signal> signals) {
+    record Report(String service, List<Signal> signals, List<ProcessView> processes) {
         public Report {
             signals = List.copyOf(signals);
+            processes = List.copyOf(processes);
+        }
+
+        /** Creates a report without processes. */
+        public Report(String service, List<Signal> signals) {
+            this(service, signals, List.of());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.platform.feed;
 
+import dev.holdfast.api.version.ProcessView;
+import dev.holdfast.api.version.Version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -270,9 +272,10 @@ class RoutingFeedTest {
         AtomicLong nanos = new AtomicLong();
         RoutingFeedController controller = new RoutingFeedController(feed, HoldfastJson.jsonMapper(), nanos::get);
         for (int i = 0; i <= RoutingFeedController.MAX_GATEWAYS; i++) {
-            controller.acknowledge(new RoutingPoll("gateway-" + i, new Revision(1), "", Revision.NONE));
+            controller.acknowledge(
+                    new RoutingPoll("gateway-" + i, new Revision(1), "", Revision.NONE), Optional.empty());
         }
-        controller.acknowledge(new RoutingPoll("gateway-7", new Revision(2), "", Revision.NONE));
+        controller.acknowledge(new RoutingPoll("gateway-7", new Revision(2), "", Revision.NONE), Optional.empty());
         nanos.set(Duration.ofSeconds(3).toNanos());
 
         assertThat(controller.acknowledgments())
@@ -280,6 +283,20 @@ class RoutingFeedTest {
                 .startsWith(
                         new RoutingFeedController.Acknowledgment("gateway-7", new Revision(2), Duration.ofSeconds(3)))
                 .noneMatch(acknowledgment -> acknowledgment.gateway().equals("gateway-0"));
+    }
+
+    @Test
+    void controllerListsASilentGatewayAsUnreachableAndThenForgetsIt() {
+        AtomicLong now = new AtomicLong();
+        RoutingFeedController controller = new RoutingFeedController(feed, HoldfastJson.jsonMapper(), now::get);
+        controller.acknowledge(FIRST_POLL, Version.parse("0.2.0"));
+
+        now.set(RoutingPoll.HOLD.multipliedBy(UpdateStream.MAX_LINES).toNanos());
+        assertThat(controller.processes()).extracting(ProcessView::state).containsExactly(ProcessView.ProcessState.RUNNING);
+        now.set(RoutingFeedController.UNREACHABLE_AFTER.toNanos());
+        assertThat(controller.processes()).extracting(ProcessView::state).containsExactly(ProcessView.ProcessState.UNREACHABLE);
+        now.set(RoutingFeedController.LISTED_FOR.toNanos());
+        assertThat(controller.processes()).isEmpty();
     }
 
     @Test

@@ -8,32 +8,29 @@ import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.gateway.GatewayTrafficApi;
 import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.host.HostApi;
-import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.model.secret.Secret;
-import dev.holdfast.platform.secret.SecretFileException;
 import dev.holdfast.platform.secret.SecretFiles;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.springframework.core.ResolvableType;
-import org.springframework.http.HttpOutputMessage;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
-import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
-import tools.jackson.databind.json.JsonMapper;
 
-/** Creates HTTP clients that always have a connect timeout and a response timeout. */
+/**
+ * Creates HTTP clients that always have a connect timeout and a response timeout. The clients for Holdfast's interfaces
+ * work with other versions of Holdfast; see {@link PeerJsonConverter}.
+ */
 public final class HttpClients {
 
     /** The interfaces that gateways and agents serve. */
@@ -50,6 +47,7 @@ public final class HttpClients {
     private final HttpClient http;
     private final Credentials credentials;
     private final Map<Class<?>, ReplicaSelector<String>> selectors = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Peer> agents = new ConcurrentHashMap<>();
 
     /**
      * Creates the factory.
@@ -70,29 +68,6 @@ public final class HttpClients {
         this.credentials = credentials;
     }
 
-    /**
-     * Returns a copy of the builder whose requests contain the values of secrets instead of masks and references. A
-     * request with an unusable secret file fails with a {@link RestClientException} before it is sent.
-     */
-    public static RestClient.Builder sendingSecrets(RestClient.Builder builder, SecretFiles files) {
-        JsonMapper mapper = HoldfastJson.writingSecrets(HoldfastJson.tolerantMapper(), Secret::reveal);
-        var json = new JacksonJsonHttpMessageConverter(mapper) {
-            @Override
-            protected void writeInternal(
-                    Object body, ResolvableType type, HttpOutputMessage request, @Nullable Map<String, Object> hints)
-                    throws IOException {
-                try {
-                    super.writeInternal(files.resolve(body), type, request, hints);
-                } catch (SecretFileException e) {
-                    throw new RestClientException(String.valueOf(e.getMessage()), e);
-                }
-            }
-        };
-        return builder.clone()
-                .configureMessageConverters(
-                        converters -> converters.registerDefaults().withJsonConverter(json));
-    }
-
     /** Returns a client that sends no token. For a server outside Holdfast, use {@link Credentials#NONE}. */
     public RestClient unauthenticatedClient(Duration timeout) {
         return withTimeout(timeout).build();
@@ -100,8 +75,16 @@ public final class HttpClients {
 
     /** Returns a client for the HTTP interface of the service at {@code address}. */
     public <T> T newClient(Class<T> api, URI address, Duration timeout) {
-        RestClient.Builder service =
-                withTimeout(timeout).baseUrl(address.toString()).requestInterceptor(CallHeaders.interceptor());
+        return newClient(api, address, timeout, new Peer(), Optional.empty());
+    }
+
+    private <T> T newClient(Class<T> api, URI address, Duration timeout, Peer peer, Optional<SecretFiles> secrets) {
+        PeerJsonConverter json = new PeerJsonConverter(peer, secrets);
+        RestClient.Builder service = withTimeout(timeout)
+                .baseUrl(address.toString())
+                .requestInterceptors(interceptors -> interceptors.addAll(0, List.of(peer, CallHeaders.interceptor())))
+                .configureMessageConverters(
+                        converters -> converters.registerDefaults().withJsonConverter(json));
         service.requestInitializer(request -> credentials
                 .token()
                 .get()
@@ -113,7 +96,28 @@ public final class HttpClients {
 
     /** Returns a client for the HTTP interface of the agent at {@code agent}. */
     public <T> T agentClient(Class<T> api, Endpoint agent, Duration timeout) {
-        return newClient(api, credentials.urlOf(agent), timeout);
+        return newClient(api, credentials.urlOf(agent), timeout, peerOf(agent), Optional.empty());
+    }
+
+    /**
+     * Returns a client for an agent whose requests contain the values of secrets instead of masks and references. A
+     * request with an unusable secret file fails with a {@link RestClientException} before it is sent.
+     */
+    public <T> T agentClient(Class<T> api, Endpoint agent, Duration timeout, SecretFiles secrets) {
+        return newClient(api, credentials.urlOf(agent), timeout, peerOf(agent), Optional.of(secrets));
+    }
+
+    private Peer peerOf(Endpoint agent) {
+        return agents.computeIfAbsent(agent, _ -> new Peer());
+    }
+
+    /** Returns the agents that these clients have recently called, identified by address. Sends no request. */
+    public List<ProcessView> recentAgents(String component) {
+        Instant now = Instant.now();
+        return agents.entrySet().stream()
+                .flatMap(agent ->
+                        agent.getValue().describe(component, agent.getKey().toString(), now).stream())
+                .toList();
     }
 
     /** Returns a client for all replicas of one service. Clients for the same interface share their circuit breakers. */

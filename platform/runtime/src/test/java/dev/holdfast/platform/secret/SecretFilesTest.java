@@ -1,5 +1,11 @@
 package dev.holdfast.platform.secret;
 
+import org.springframework.web.service.annotation.PostExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.bind.annotation.RequestBody;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.platform.client.Credentials;
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -114,18 +120,19 @@ class SecretFilesTest {
         assertThat(sent).isEmpty();
     }
 
+    @HttpExchange
+    interface Agent {
+        @PostExchange
+        void send(@RequestBody Object document);
+    }
+
     private void send(Object document) {
-        HttpClients.sendingSecrets(RestClient.builder(), files)
-                .requestInterceptor((_, body, _) -> {
-                    sent.add(new String(body, UTF_8));
-                    return new MockClientHttpResponse();
-                })
-                .build()
-                .post()
-                .uri(URI.create("http://127.0.0.1:1/"))
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(document)
-                .retrieve()
-                .toBodilessEntity();
+        RestClient.Builder builder = RestClient.builder().requestInterceptor((_, body, _) -> {
+            sent.add(new String(body, UTF_8));
+            return new MockClientHttpResponse();
+        });
+        new HttpClients(builder, Duration.ofSeconds(1), Credentials.NONE)
+                .agentClient(Agent.class, new Endpoint("127.0.0.1", 1), Duration.ofSeconds(1), files)
+                .send(document);
     }
 }

@@ -1,9 +1,13 @@
 package dev.holdfast.platform.web;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.platform.client.ServiceAddresses;
 import dev.holdfast.platform.openapi.OpenApiConfiguration;
 import io.micrometer.tracing.Tracer;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -57,6 +61,17 @@ public class HoldfastWebAutoConfiguration {
     @Bean
     ProblemWriter problemWriter(JsonMapper mapper, ObjectProvider<Tracer> tracer) {
         return new ProblemWriter(mapper, tracer);
+    }
+
+    /** Reports the version to authenticated callers only. */
+    @Bean
+    Filter versionHeader() {
+        return (request, response, chain) -> {
+            if (((HttpServletRequest) request).getUserPrincipal() != null) {
+                ((HttpServletResponse) response).setHeader(Version.HEADER, Version.CURRENT.value());
+            }
+            chain.doFilter(request, response);
+        };
     }
 
     /** Runs after the security filter chain, so that only authenticated callers reach it. */

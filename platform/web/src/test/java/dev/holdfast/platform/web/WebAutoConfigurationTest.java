@@ -1,5 +1,6 @@
 package dev.holdfast.platform.web;
 
+import dev.holdfast.api.version.Version;
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
@@ -61,6 +62,14 @@ class WebAutoConfigurationTest {
     void setsSecurityHeadersBeforeAHandlerCanPassTheResponseToAnotherThread() throws Exception {
         mvc.perform(get("/api/v1/cache-control").header("Authorization", "Bearer read-token"))
                 .andExpect(content().string("no-cache, no-store, max-age=0, must-revalidate"));
+    }
+
+    @Test
+    void reportsTheVersionToAuthenticatedCallersEvenWhenItRejectsAnUnknownField() throws Exception {
+        mvc.perform(as("admin", put("/api/v1/things/x").contentType(MediaType.APPLICATION_JSON).content("{\"zones\": [\"a\"], \"later\": 1}")))
+                .andExpect(jsonPath("$.errors[0].field").value("later"))
+                .andExpect(header().string(Version.HEADER, Version.CURRENT.value()));
+        mvc.perform(get("/actuator/health/liveness")).andExpect(header().doesNotExist(Version.HEADER));
     }
 
     @Test

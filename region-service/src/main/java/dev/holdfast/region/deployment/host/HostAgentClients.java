@@ -1,14 +1,17 @@
 package dev.holdfast.region.deployment.host;
 
 import dev.holdfast.api.host.HostApi;
+import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.signal.ProcessSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates and caches one HTTP client per host agent address. */
-public final class HostAgentClients {
+public final class HostAgentClients implements ProcessSource {
 
     private final HttpClients clients;
     private final Duration responseTimeout;
@@ -21,5 +24,10 @@ public final class HostAgentClients {
 
     public HostApi clientFor(Endpoint agent) {
         return agents.computeIfAbsent(agent, address -> clients.agentClient(HostApi.class, address, responseTimeout));
+    }
+
+    @Override
+    public List<ProcessView> processes() {
+        return clients.recentAgents(ProcessView.HOST_AGENT);
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.model.alert.AlertType;
 import dev.holdfast.platform.store.ReplicaReports;
 import java.util.List;
 import java.util.stream.Stream;
@@ -7,6 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Stores the time of a report in a logged table, and its signals, which can be large, in an unlogged one. */
 final class PostgresReplicaReports implements ReplicaReports {
@@ -68,13 +71,27 @@ final class PostgresReplicaReports implements ReplicaReports {
                 .toList();
     }
 
-    /** A newer replica may report a rule that this one lacks, which must not hide the other reports. */
+    /** An unreadable report must not hide the others. */
     private static Stream<Report> parse(String document) {
         try {
-            return Stream.of(ColumnCodec.read(document, Report.class));
+            return Stream.of(read(document));
         } catch (JacksonException e) {
             log.warn("Ignoring a replica report that this version cannot read: {}", e.getOriginalMessage());
             return Stream.empty();
+        }
+    }
+
+    /** Skips the signals of rules that only a later version knows. The rest of the report still counts. */
+    static Report read(String document) {
+        try {
+            return ColumnCodec.read(document, Report.class);
+        } catch (InvalidFormatException _) {
+            List<String> rules =
+                    Stream.of(AlertType.values()).map(AlertType::name).toList();
+            ObjectNode report = ColumnCodec.read(document, ObjectNode.class);
+            report.withArrayProperty("signals")
+                    .removeIf(signal -> !rules.contains(signal.path("rule").asString("")));
+            return ColumnCodec.read(report.toString(), Report.class);
         }
     }
 }
