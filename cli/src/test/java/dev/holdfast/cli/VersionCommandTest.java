@@ -30,7 +30,9 @@ class VersionCommandTest {
     void showsItsOwnVersionWithoutTheApi() {
         cli.on("GET /processes", 503, "{}");
 
-        assertThat(cli.run("version --client").assertExit(ExitCode.OK).out()).startsWith("Client: ").hasLineCount(1);
+        assertThat(cli.run("version --client").assertExit(ExitCode.OK).out())
+                .startsWith("Client: ")
+                .hasLineCount(1);
         assertThat(cli.requests).isEmpty();
         assertThat(cli.run("version").assertExit(ExitCode.UNAVAILABLE).out()).startsWith("Client: ");
     }

@@ -120,6 +120,10 @@ public final class TestGateway implements AutoCloseable {
         return store;
     }
 
+    RoutingFeedServer feed() {
+        return feed;
+    }
+
     RunningGateway process() {
         return process;
     }

@@ -1,6 +1,5 @@
 package dev.holdfast.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -14,7 +13,6 @@ import org.springframework.web.service.annotation.PutExchange;
 public interface NodesApi {
 
     /** The part of the response that callers use. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     record UpdatedNode(Revision version) {}
 
     /**

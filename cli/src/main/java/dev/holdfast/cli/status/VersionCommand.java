@@ -53,7 +53,7 @@ public final class VersionCommand implements Runnable {
 
     private static String render(JsonNode document) {
         List<String> versions =
-                document.path("versions").valueStream().map(Json::text).toList();
+                document.path("versions").valueStream().map(JsonNode::asString).toList();
         JsonNode processes = document.path("processes");
         long unconfirmed = processes
                 .valueStream()

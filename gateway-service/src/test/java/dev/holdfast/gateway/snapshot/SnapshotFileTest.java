@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.json.LaterVersion;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.health.NodeHealth;
@@ -73,6 +74,18 @@ class SnapshotFileTest {
         file.write(state(), NOW);
         assertThat(file.read()).contains(new SnapshotFile.Snapshot(2, NOW, state()));
         assertThat(directory.resolve("deep").toFile().list()).containsExactly("snapshot.json");
+    }
+
+    @Test
+    void readsUnknownFieldsAndDoesNotTrustAnUnknownAvailability() throws IOException {
+        Path path = directory.resolve("later.json");
+        String later = LaterVersion.write(new SnapshotFile.Snapshot(2, NOW, state()));
+        Files.writeString(path, later);
+        assertThat(new SnapshotFile(path).read().orElseThrow().state()).isEqualTo(state());
+
+        Files.writeString(path, later.replace("\"CONFIRMED\"", "\"LATER\""));
+        assertThat(LaterVersion.write(new SnapshotFile(path).read().orElseThrow()))
+                .contains("\"UNCONFIRMED\"");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.holdfast.agent.supervision;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;

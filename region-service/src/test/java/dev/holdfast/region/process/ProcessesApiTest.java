@@ -26,18 +26,28 @@ class ProcessesApiTest extends ApiTest {
     void listsObservedAndExpectedProcesses(@Qualifier("replicaReportController") Controller<?> reporter) {
         expectSuccess(put("/api/v1/regions/eu", EU));
         expectSuccess(put("/api/v1/clusters/orders", ORDERS));
-        expectSuccess(put("/api/v1/hosts/box", "{\"region\": \"eu\", \"zone\": \"a\", \"agent\": \"10.0.0.1:9500\", \"firstPort\": 20000, \"capacity\": 1}"));
+        expectSuccess(
+                put(
+                        "/api/v1/hosts/box",
+                        "{\"region\": \"eu\", \"zone\": \"a\", \"agent\": \"10.0.0.1:9500\", \"firstPort\": 20000, \"capacity\": 1}"));
         publish("owner", agent("10.0.0.2:8008", false, "8.0.0", 2), agent("10.0.9.9:8008", true, "9.0.0", 2));
         publish("former-owner", agent("10.0.0.1:8008", true, "9.0.0", 1), agent("10.0.0.2:8008", true, "8.0.0", 1));
         expectSuccess(call(HttpMethod.GET, RoutingUpdate.PATH + "?gateway=gw").header(Version.HEADER, "9.1.0"));
+        reporter.stop();
         reporter.runOnce();
 
-        ProcessesView view = HoldfastJson.jsonMapper().readValue(get("/api/v1/processes").getResponse().getContentAsByteArray(), ProcessesView.class);
+        ProcessesView view = HoldfastJson.jsonMapper()
+                .readValue(get("/api/v1/processes").getResponse().getContentAsByteArray(), ProcessesView.class);
 
         assertThat(view.versions()).containsExactly(Version.CURRENT.value(), "9.0.0", "9.1.0");
         assertThat(view.processes())
                 .map(process -> process.component().equals("region-service") ? process.withId("self") : process)
-                .map(process -> String.join(" ", process.component(), process.id(), process.state().name(), process.version().orElse("-")))
+                .map(process -> String.join(
+                        " ",
+                        process.component(),
+                        process.id(),
+                        process.state().name(),
+                        process.version().orElse("-")))
                 .containsExactly(
                         "failover-service failover-service UNKNOWN -",
                         "gateway-service gw RUNNING 9.1.0",
@@ -55,6 +65,11 @@ class ProcessesApiTest extends ApiTest {
     }
 
     private static ProcessView agent(String address, boolean reachable, String version, long second) {
-        return ProcessView.observed(ProcessView.NODE_AGENT, address, reachable, Optional.of(new Version(version)), Instant.ofEpochSecond(second));
+        return ProcessView.observed(
+                ProcessView.NODE_AGENT,
+                address,
+                reachable,
+                Optional.of(new Version(version)),
+                Instant.ofEpochSecond(second));
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.api.json;
 
+import dev.holdfast.model.secret.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
@@ -18,8 +19,10 @@ public final class LaterVersion {
 
     public static final String FIELD = "addedLater";
 
-    public static final JsonMapper JSON =
-            HoldfastJson.tolerantMapper().rebuild().addModule(module()).build();
+    public static final JsonMapper JSON = HoldfastJson.writingSecrets(HoldfastJson.tolerantMapper(), Secret::storedForm)
+            .rebuild()
+            .addModule(module())
+            .build();
 
     private LaterVersion() {}
 

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.drplan.decision;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.holdfast.model.id.ClusterId;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.Optional;
  * @param impact the estimated effect of losing the region
  * @param evacuation the ID of the evacuation in progress
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record RegionReport(Optional<String> failure, Impact impact, Optional<String> evacuation) {
 
     /**
@@ -21,6 +19,5 @@ public record RegionReport(Optional<String> failure, Impact impact, Optional<Str
      * @param share the region's percentage of all traffic; empty while the gateways do not report it
      * @param utilization the highest of any cluster, in percent; empty if it is not measured
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Impact(Optional<Integer> share, Optional<Integer> utilization, List<ClusterId> overloaded) {}
 }

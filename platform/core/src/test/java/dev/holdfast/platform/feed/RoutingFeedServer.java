@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.api.feed.RoutingPoll;
 import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.json.LaterVersion;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -40,6 +41,7 @@ public final class RoutingFeedServer implements AutoCloseable {
     private final HttpServer server;
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger updates = new AtomicInteger();
+    private volatile JsonMapper json = JSON;
     private volatile boolean frozen;
     private volatile Revision acknowledged = Revision.NONE;
 
@@ -67,6 +69,11 @@ public final class RoutingFeedServer implements AutoCloseable {
     /** Returns how many more updates have been sent than requests received. */
     public int updatesWithoutRequest() {
         return updates.get() - requests.get();
+    }
+
+    /** Adds an unknown field to every object in the responses to later polls. */
+    public void imitateLaterVersion() {
+        json = JSON.rebuild().addModule(LaterVersion.module()).build();
     }
 
     /** Stops responding, but keeps all connections open. */
@@ -99,7 +106,7 @@ public final class RoutingFeedServer implements AutoCloseable {
         try {
             RoutingUpdate first = poll(poll);
             exchange.sendResponseHeaders(200, 0);
-            UpdateStream.write(poll, first, () -> Optional.of(poll(poll)), JSON, exchange.getResponseBody());
+            UpdateStream.write(poll, first, () -> Optional.of(poll(poll)), json, exchange.getResponseBody());
         } catch (ProblemException | StoreUnavailableException e) {
             exchange.sendResponseHeaders(503, -1);
         }

@@ -1,7 +1,5 @@
 package dev.holdfast.platform.feed;
 
-import dev.holdfast.api.version.ProcessView;
-import dev.holdfast.api.version.Version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +12,8 @@ import dev.holdfast.api.feed.RoutingUpdate;
 import dev.holdfast.api.gateway.PrimaryStatus;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.version.ProcessView;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.hook.FailoverHook;
@@ -292,9 +292,13 @@ class RoutingFeedTest {
         controller.acknowledge(FIRST_POLL, Version.parse("0.2.0"));
 
         now.set(RoutingPoll.HOLD.multipliedBy(UpdateStream.MAX_LINES).toNanos());
-        assertThat(controller.processes()).extracting(ProcessView::state).containsExactly(ProcessView.ProcessState.RUNNING);
+        assertThat(controller.processes())
+                .extracting(ProcessView::state)
+                .containsExactly(ProcessView.ProcessState.RUNNING);
         now.set(RoutingFeedController.UNREACHABLE_AFTER.toNanos());
-        assertThat(controller.processes()).extracting(ProcessView::state).containsExactly(ProcessView.ProcessState.UNREACHABLE);
+        assertThat(controller.processes())
+                .extracting(ProcessView::state)
+                .containsExactly(ProcessView.ProcessState.UNREACHABLE);
         now.set(RoutingFeedController.LISTED_FOR.toNanos());
         assertThat(controller.processes()).isEmpty();
     }

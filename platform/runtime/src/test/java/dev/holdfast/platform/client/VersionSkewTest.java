@@ -51,7 +51,9 @@ class VersionSkewTest {
 
     private final List<String> sent = new ArrayList<>();
     private final HttpClients clients = new HttpClients(
-            RestClient.builder().requestInterceptor((_, body, _) -> respond(body)), Duration.ofSeconds(1), Credentials.NONE);
+            RestClient.builder().requestInterceptor((_, body, _) -> respond(body)),
+            Duration.ofSeconds(1),
+            Credentials.NONE);
     private final Agent agent = clients.agentClient(Agent.class, ADDRESS, Duration.ofSeconds(1));
 
     private String version = "0.9.3";
@@ -81,7 +83,8 @@ class VersionSkewTest {
         version = "0.10.0-SNAPSHOT";
         agent.execute(COMMAND);
         clients.agentClient(Agent.class, ADDRESS, Duration.ofSeconds(2)).execute(COMMAND);
-        clients.agentClient(Agent.class, new Endpoint("127.0.0.1", 2), Duration.ofSeconds(1)).execute(COMMAND);
+        clients.agentClient(Agent.class, new Endpoint("127.0.0.1", 2), Duration.ofSeconds(1))
+                .execute(COMMAND);
 
         assertThat(sent).containsExactly(OLD_FORM, OLD_FORM, NEW_FORM, OLD_FORM);
     }
@@ -132,10 +135,15 @@ class VersionSkewTest {
     void forgetsAnAgentThatIsNoLongerCalled() throws IOException {
         Peer peer = new Peer();
         Instant before = Instant.now();
-        peer.intercept(new MockClientHttpRequest(HttpMethod.GET, URI.create("/")), new byte[0], (_, body) -> respond(body)).close();
+        peer.intercept(
+                        new MockClientHttpRequest(HttpMethod.GET, URI.create("/")),
+                        new byte[0],
+                        (_, body) -> respond(body))
+                .close();
 
         assertThat(peer.describe(ProcessView.NODE_AGENT, "a", before)).isPresent();
-        assertThat(peer.describe(ProcessView.NODE_AGENT, "a", Instant.now().plus(Peer.OBSERVATION_LIFETIME))).isEmpty();
+        assertThat(peer.describe(ProcessView.NODE_AGENT, "a", Instant.now().plus(Peer.OBSERVATION_LIFETIME)))
+                .isEmpty();
     }
 
     private void assertListed(ProcessState state) {

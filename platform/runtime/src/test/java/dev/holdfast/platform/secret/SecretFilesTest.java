@@ -1,21 +1,17 @@
 package dev.holdfast.platform.secret;
 
-import org.springframework.web.service.annotation.PostExchange;
-import org.springframework.web.service.annotation.HttpExchange;
-import org.springframework.web.bind.annotation.RequestBody;
-import dev.holdfast.model.network.Endpoint;
-import dev.holdfast.platform.client.Credentials;
-import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.secret.Secret;
+import dev.holdfast.platform.client.Credentials;
 import dev.holdfast.platform.client.HttpClients;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.http.MediaType;
 import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
 
 class SecretFilesTest {
 

@@ -1,6 +1,5 @@
 package dev.holdfast.platform.web;
 
-import dev.holdfast.api.version.Version;
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
@@ -11,6 +10,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.api.RegionSpec;
+import dev.holdfast.api.version.Version;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.platform.authentication.TokenDirectory;
@@ -66,7 +66,11 @@ class WebAutoConfigurationTest {
 
     @Test
     void reportsTheVersionToAuthenticatedCallersEvenWhenItRejectsAnUnknownField() throws Exception {
-        mvc.perform(as("admin", put("/api/v1/things/x").contentType(MediaType.APPLICATION_JSON).content("{\"zones\": [\"a\"], \"later\": 1}")))
+        mvc.perform(as(
+                        "admin",
+                        put("/api/v1/things/x")
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .content("{\"zones\": [\"a\"], \"later\": 1}")))
                 .andExpect(jsonPath("$.errors[0].field").value("later"))
                 .andExpect(header().string(Version.HEADER, Version.CURRENT.value()));
         mvc.perform(get("/actuator/health/liveness")).andExpect(header().doesNotExist(Version.HEADER));
