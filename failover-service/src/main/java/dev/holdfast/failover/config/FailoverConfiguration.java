@@ -49,7 +49,7 @@ class FailoverConfiguration {
 
     @Bean
     ProcessSource nodeAgentProcesses(HttpClients agentClients) {
-        return () -> agentClients.recentAgents(ProcessView.NODE_AGENT);
+        return now -> agentClients.recentAgents(ProcessView.NODE_AGENT, now);
     }
 
     @Bean

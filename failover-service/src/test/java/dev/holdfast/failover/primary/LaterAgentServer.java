@@ -54,7 +54,8 @@ final class LaterAgentServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = toLaterJson(respond(exchange)).getBytes(UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            boolean isStream = exchange.getRequestURI().getPath().endsWith("/updates");
+exchange.getResponseHeaders().set("Content-Type", isStream ? "application/x-ndjson" : "application/json");
             exchange.getResponseHeaders().set(Version.HEADER, VERSION);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -30,6 +31,24 @@ class CommandLineIT {
     CommandLineIT(RunningQuickstart quickstart) {
         this.quickstart = quickstart;
         this.holdfast = new HoldfastCommand(quickstart);
+    }
+
+    @Test
+    void showsTheBuildVersionOfEveryProcess() throws Exception {
+        String version = holdfast.run("version --client", "", 0).out().strip().replace("Client: ", "");
+        assertThat(version).matches("\\d+\\.\\d+\\.\\d+.*");
+
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            String out = holdfast.run("version", "", 0).out();
+            assertThat(out).contains("Server: " + version).doesNotContain("mixed");
+            assertThat(List.of(
+                            "region-service",
+                            "health-service",
+                            "failover-service",
+                            "gateway-service",
+                            "node-agent +db-1"))
+                    .allSatisfy(process -> assertThat(out).containsPattern(process + ".* " + version + " +RUNNING"));
+        });
     }
 
     @Test

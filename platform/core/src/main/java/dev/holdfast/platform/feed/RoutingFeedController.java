@@ -122,18 +122,14 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
     }
 
     @Override
-    public synchronized List<ProcessView> processes() {
+    public synchronized List<ProcessView> processes(Instant now) {
         List<ProcessView> gateways = new ArrayList<>();
         polls.forEach((gateway, poll) -> {
             Duration age = Duration.ofNanos(nanoClock.getAsLong() - poll.atNanos());
             if (age.compareTo(LISTED_FOR) < 0) {
                 boolean reachable = age.compareTo(UNREACHABLE_AFTER) < 0;
-                gateways.add(ProcessView.observed(
-                        ProcessView.GATEWAY,
-                        gateway,
-                        reachable,
-                        poll.version(),
-                        Instant.now().minus(age)));
+                gateways.add(
+                        ProcessView.observed(ProcessView.GATEWAY, gateway, reachable, poll.version(), now.minus(age)));
             }
         });
         return gateways;

@@ -61,7 +61,7 @@ public final class ReplicaReporter implements Reconciler<String> {
         List<Signal> signals =
                 sources.stream().flatMap(source -> source.signals().stream()).toList();
         List<ProcessView> processes = processSources.stream()
-                .flatMap(source -> source.processes().stream())
+                .flatMap(source -> source.processes(startedAt).stream())
                 .toList();
         try {
             reports.publish(replica, new ReplicaReports.Report(service, signals, processes));

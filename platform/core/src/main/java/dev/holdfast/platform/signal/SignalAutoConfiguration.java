@@ -51,7 +51,7 @@ public class SignalAutoConfiguration {
     ProcessSource ownProcess(Environment environment) {
         String service = environment.getRequiredProperty("spring.application.name");
         String id = environment.getProperty("HOSTNAME", service) + "-" + UUID.randomUUID();
-        return () -> List.of(ProcessView.observed(service, id, true, Optional.of(Version.CURRENT), Instant.now()));
+        return now -> List.of(ProcessView.observed(service, id, true, Optional.of(Version.CURRENT), now));
     }
 
     /** Reports when the certificate of this replica expires, if it uses TLS. */

@@ -292,15 +292,15 @@ class RoutingFeedTest {
         controller.acknowledge(FIRST_POLL, Version.parse("0.2.0"));
 
         now.set(RoutingPoll.HOLD.multipliedBy(UpdateStream.MAX_LINES).toNanos());
-        assertThat(controller.processes())
+        assertThat(controller.processes(Instant.EPOCH))
                 .extracting(ProcessView::state)
                 .containsExactly(ProcessView.ProcessState.RUNNING);
         now.set(RoutingFeedController.UNREACHABLE_AFTER.toNanos());
-        assertThat(controller.processes())
+        assertThat(controller.processes(Instant.EPOCH))
                 .extracting(ProcessView::state)
                 .containsExactly(ProcessView.ProcessState.UNREACHABLE);
         now.set(RoutingFeedController.LISTED_FOR.toNanos());
-        assertThat(controller.processes()).isEmpty();
+        assertThat(controller.processes(Instant.EPOCH)).isEmpty();
     }
 
     @Test

@@ -75,7 +75,7 @@ public final class HttpClients {
 
     /** Returns a client for the HTTP interface of the service at {@code address}. */
     public <T> T newClient(Class<T> api, URI address, Duration timeout) {
-        return newClient(api, address, timeout, new Peer(), Optional.empty());
+        return newClient(api, address, timeout, new Peer(System::nanoTime), Optional.empty());
     }
 
     private <T> T newClient(Class<T> api, URI address, Duration timeout, Peer peer, Optional<SecretFiles> secrets) {
@@ -108,12 +108,11 @@ public final class HttpClients {
     }
 
     private Peer peerOf(Endpoint agent) {
-        return agents.computeIfAbsent(agent, _ -> new Peer());
+        return agents.computeIfAbsent(agent, _ -> new Peer(System::nanoTime));
     }
 
     /** Returns the agents that these clients have recently called, identified by address. Sends no request. */
-    public List<ProcessView> recentAgents(String component) {
-        Instant now = Instant.now();
+    public List<ProcessView> recentAgents(String component, Instant now) {
         return agents.entrySet().stream()
                 .flatMap(agent ->
                         agent.getValue().describe(component, agent.getKey().toString(), now).stream())

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
@@ -17,10 +18,15 @@ final class Peer implements ClientHttpRequestInterceptor {
     /** Longer than an agent's report stream, which is a single request. */
     static final Duration OBSERVATION_LIFETIME = Duration.ofSeconds(90);
 
-    private record Contact(boolean succeeded, Instant at) {}
+    private record Contact(boolean succeeded, long atNanos) {}
 
+    private final LongSupplier nanoClock;
     private volatile Optional<Version> version = Optional.empty();
     private volatile Optional<Contact> lastContact = Optional.empty();
+
+    Peer(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
 
     /** Returns the version in the latest response that had one. */
     Optional<Version> version() {
@@ -29,9 +35,12 @@ final class Peer implements ClientHttpRequestInterceptor {
 
     /** Returns what the latest request showed, or empty if there was none recently. */
     Optional<ProcessView> describe(String component, String id, Instant now) {
-        return lastContact
-                .filter(contact -> contact.at().plus(OBSERVATION_LIFETIME).isAfter(now))
-                .map(contact -> ProcessView.observed(component, id, contact.succeeded(), version, contact.at()));
+        return lastContact.flatMap(contact -> {
+            Duration age = Duration.ofNanos(nanoClock.getAsLong() - contact.atNanos());
+            return age.compareTo(OBSERVATION_LIFETIME) < 0
+                    ? Optional.of(ProcessView.observed(component, id, contact.succeeded(), version, now.minus(age)))
+                    : Optional.empty();
+        });
     }
 
     @Override
@@ -44,12 +53,12 @@ final class Peer implements ClientHttpRequestInterceptor {
             if (reported.isPresent()) {
                 version = reported;
             }
-            lastContact = Optional.of(new Contact(reported.isPresent(), Instant.now()));
+            lastContact = Optional.of(new Contact(reported.isPresent(), nanoClock.getAsLong()));
             return response;
         } catch (IOException e) {
             // A request that the caller canceled says nothing about the peer.
             if (!Thread.currentThread().isInterrupted()) {
-                lastContact = Optional.of(new Contact(false, Instant.now()));
+                lastContact = Optional.of(new Contact(false, nanoClock.getAsLong()));
             }
             throw e;
         }

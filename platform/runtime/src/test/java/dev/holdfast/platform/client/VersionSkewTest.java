@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdfast.api.agent.AgentStreamApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.api.version.ProcessView.ProcessState;
 import dev.holdfast.api.version.Since;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
@@ -111,7 +113,7 @@ class VersionSkewTest {
 
     @Test
     void listsAnAgentWithItsLastVersionAndTheOutcomeOfTheLastRequest() {
-        assertThat(clients.recentAgents(ProcessView.NODE_AGENT)).isEmpty();
+        assertThat(clients.recentAgents(ProcessView.NODE_AGENT, Instant.EPOCH)).isEmpty();
 
         agent.execute(COMMAND);
         assertListed(ProcessState.RUNNING);
@@ -133,21 +135,23 @@ class VersionSkewTest {
 
     @Test
     void forgetsAnAgentThatIsNoLongerCalled() throws IOException {
-        Peer peer = new Peer();
-        Instant before = Instant.now();
+        AtomicLong nanos = new AtomicLong();
+        Peer peer = new Peer(nanos::get);
         peer.intercept(
                         new MockClientHttpRequest(HttpMethod.GET, URI.create("/")),
                         new byte[0],
                         (_, body) -> respond(body))
                 .close();
 
-        assertThat(peer.describe(ProcessView.NODE_AGENT, "a", before)).isPresent();
-        assertThat(peer.describe(ProcessView.NODE_AGENT, "a", Instant.now().plus(Peer.OBSERVATION_LIFETIME)))
-                .isEmpty();
+        nanos.set(AgentStreamApi.MAX_DURATION.toNanos());
+        assertThat(peer.describe(ProcessView.NODE_AGENT, "a", Instant.EPOCH).flatMap(ProcessView::observedAt))
+                .contains(Instant.EPOCH.minus(AgentStreamApi.MAX_DURATION));
+        nanos.set(Peer.OBSERVATION_LIFETIME.toNanos());
+        assertThat(peer.describe(ProcessView.NODE_AGENT, "a", Instant.EPOCH)).isEmpty();
     }
 
     private void assertListed(ProcessState state) {
-        assertThat(clients.recentAgents(ProcessView.NODE_AGENT))
+        assertThat(clients.recentAgents(ProcessView.NODE_AGENT, Instant.EPOCH))
                 .extracting(ProcessView::id, ProcessView::state, ProcessView::version)
                 .containsExactly(tuple("127.0.0.1:1", state, Optional.of("0.9.3")));
     }

@@ -6,6 +6,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.HttpClients;
 import dev.holdfast.platform.signal.ProcessSource;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,7 @@ public final class HostAgentClients implements ProcessSource {
     }
 
     @Override
-    public List<ProcessView> processes() {
-        return clients.recentAgents(ProcessView.HOST_AGENT);
+    public List<ProcessView> processes(Instant now) {
+        return clients.recentAgents(ProcessView.HOST_AGENT, now);
     }
 }
