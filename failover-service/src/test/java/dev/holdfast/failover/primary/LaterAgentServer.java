@@ -55,7 +55,7 @@ final class LaterAgentServer implements AutoCloseable {
         try (exchange) {
             byte[] body = toLaterJson(respond(exchange)).getBytes(UTF_8);
             boolean isStream = exchange.getRequestURI().getPath().endsWith("/updates");
-exchange.getResponseHeaders().set("Content-Type", isStream ? "application/x-ndjson" : "application/json");
+            exchange.getResponseHeaders().set("Content-Type", isStream ? "application/x-ndjson" : "application/json");
             exchange.getResponseHeaders().set(Version.HEADER, VERSION);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);

@@ -18,13 +18,13 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.policy.PostgresSettings;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.PostgresClusterSpec;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ReplicaReports;
@@ -100,7 +100,7 @@ class VersionSkewIT {
                                                 == 2)
                                 .isPresent()
                         && servers.keySet().stream().map(fakes::agent).allMatch(FakeAgent::isArchiving));
-        addUnknownFields("cluster", "settings", cluster.settings().getClass());
+        addUnknownFields("cluster", "settings", cluster.spec().getClass());
         addUnknownFields("node", "failover", FailoverTraits.class);
         addUnknownFields("cluster_primary", "record", PrimaryRecord.class);
         addUnknownFields("cluster_primary", "hooks", HookRuns.class);
@@ -149,7 +149,7 @@ class VersionSkewIT {
 
     /** Copies the declaration of the fakes to the real store. An existing backup keeps the service from starting one. */
     private Cluster declare() throws IOException {
-        fakes.declareBackups(db, Optional.of(RecoveryApiTestBase.BACKUPS), PostgresSettings.Bootstrap.INITDB);
+        fakes.declareBackups(db, Optional.of(RecoveryApiTestBase.BACKUPS), PostgresClusterSpec.Bootstrap.INITDB);
         first.backups.repository.add(BackupType.FULL, Optional.empty());
         Cluster cluster = fakes.store.read(view -> view.cluster(db).orElseThrow());
         List<Node> nodes = fakes.store.read(view -> view.nodesOf(db));
