@@ -38,7 +38,12 @@ public final class CacheTraining {
 
     private CacheTraining() {}
 
-    /** @throws IllegalStateException if a command fails */
+    /**
+     * Runs the training commands. The arguments are ignored.
+     *
+     * @throws IOException if the loopback server cannot be bound
+     * @throws IllegalStateException if a command fails
+     */
     public static void main(String[] arguments) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext("/", CacheTraining::respond);

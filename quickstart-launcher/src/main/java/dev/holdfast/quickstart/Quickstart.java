@@ -67,6 +67,11 @@ public final class Quickstart {
 
     private final AtomicInteger exitCode = new AtomicInteger();
 
+    /**
+     * Starts the quickstart, and blocks until a signal ends the process. {@code --help} lists the arguments.
+     *
+     * @throws InterruptedException if the main thread is interrupted during or after startup
+     */
     public static void main(String[] arguments) throws InterruptedException {
         Quickstart quickstart = new Quickstart();
         int result = quickstart.start(arguments);

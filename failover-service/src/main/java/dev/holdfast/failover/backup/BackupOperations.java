@@ -80,14 +80,22 @@ public final class BackupOperations {
         return List.of("backups/" + cluster);
     }
 
-    /** Returns the cluster's repository, or throws {@code backups-not-configured}. */
+    /**
+     * Returns the cluster's repository.
+     *
+     * @throws ProblemException with {@code backups-not-configured} if the cluster declares no backups
+     */
     public static BackupLocation requireLocation(Cluster cluster) {
         return location(cluster)
                 .orElseThrow(() -> new ProblemException(
                         NOT_CONFIGURED, "Cluster " + cluster.id() + " has no backups; declare backup."));
     }
 
-    /** Returns the location with this selection, or throws {@code backups-not-configured}. */
+    /**
+     * Returns the location with this selection.
+     *
+     * @throws ProblemException with {@code backups-not-configured} if the selected repository is not declared
+     */
     public static BackupLocation select(BackupLocation location, Optional<RepositoryName> repository) {
         return location.select(repository)
                 .orElseThrow(() -> new ProblemException(
@@ -96,7 +104,11 @@ public final class BackupOperations {
                                 + " backup.secondRepository."));
     }
 
-    /** Makes a backup or deletion work on this repository. Throws {@code backups-not-configured} if it is not declared. */
+    /**
+     * Makes a backup or deletion work on this repository.
+     *
+     * @throws ProblemException with {@code backups-not-configured} if the repository is not declared
+     */
     public static OperationDefinition inRepository(
             StateView view, RepositoryName repository, OperationDefinition definition) {
         ClusterId cluster = definition.subject().cluster().orElseThrow();
@@ -265,7 +277,11 @@ public final class BackupOperations {
                         .map(own -> own.ofCluster(source)));
     }
 
-    /** Throws {@code validation-failed} if the target's fields contradict each other. */
+    /**
+     * Checks that the target's fields do not contradict each other.
+     *
+     * @throws ProblemException with {@code validation-failed} if they do
+     */
     public static void requireConsistent(RecoveryTarget target) {
         target.conflict().ifPresent(conflict -> {
             throw ProblemException.ofField(ProblemCode.VALIDATION_FAILED, "target", conflict);

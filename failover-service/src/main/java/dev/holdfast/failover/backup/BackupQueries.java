@@ -107,7 +107,8 @@ public final class BackupQueries {
      * Returns the status, after sending the declared repository to each agent. Unreachable agents and repositories are
      * listed as problems.
      *
-     * @throws ProblemException if the cluster does not exist or has no backups declared
+     * @throws ProblemException as for {@link FailoverCommands#requirePostgresCluster}, or with
+     *     {@code backups-not-configured} if the cluster declares no backups
      */
     public BackupStatus status(ClusterId id) {
         List<StoredBackups> stored = store.read(view ->
@@ -197,7 +198,9 @@ public final class BackupQueries {
     /**
      * Returns what is known about a repository of the cluster.
      *
-     * @throws ProblemException if the repository is not declared or cannot be read
+     * @throws ProblemException as for {@link FailoverCommands#requirePostgresCluster}, with
+     *     {@code backups-not-configured} if the repository is not declared, or with {@code repository-unavailable} if
+     *     it cannot be read
      */
     public RepositoryListing listing(ClusterId id, RepositoryName repository) {
         ClusterSnapshot cluster = store.read(view -> FailoverCommands.requirePostgresCluster(view, id));

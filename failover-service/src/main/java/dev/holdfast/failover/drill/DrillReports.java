@@ -79,7 +79,11 @@ public final class DrillReports {
                 .toList();
     }
 
-    /** Returns the report, or throws {@code drill-not-found}. */
+    /**
+     * Returns the report of a drill.
+     *
+     * @throws ProblemException with {@code drill-not-found} if the drill does not exist
+     */
     public static DrillReport require(StateView view, OperationId id) {
         Optional<DrPlanId> plan = view.operation(id)
                 .filter(operation -> operation.type().equals(DrillPlanner.TYPE))

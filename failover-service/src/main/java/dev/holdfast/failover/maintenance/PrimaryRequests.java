@@ -10,8 +10,12 @@ import java.util.Optional;
 public interface PrimaryRequests {
 
     /**
-     * Submits the request and returns the rejection, if any. Propagates store exceptions, and throws a
-     * {@code ProblemException} if the cluster does not exist.
+     * Submits the request and returns the rejection, if any.
+     *
+     * @throws dev.holdfast.api.problem.ProblemException with {@code cluster-not-found} if the cluster does not exist,
+     *     with {@code no-primary} if it has no primary, or with {@code validation-failed} if the target is not one of
+     *     its nodes
+     * @throws dev.holdfast.platform.store.StoreException if the store is unavailable or rejects the change
      */
     Optional<Rejection> submit(ClusterId cluster, OperatorRequest request);
 }

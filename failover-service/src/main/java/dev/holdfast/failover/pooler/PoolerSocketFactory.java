@@ -23,7 +23,13 @@ public final class PoolerSocketFactory extends WrappedFactory {
 
     private final String serverName;
 
-    /** Called by the driver with the properties of the connection. */
+    /**
+     * Called by the driver with the properties of the connection.
+     *
+     * @throws GeneralSecurityException if the declared CA certificates cannot be parsed, or the JVM cannot create a TLS
+     *     context
+     * @throws IOException if the in-memory trust store cannot be initialized
+     */
     public PoolerSocketFactory(Properties properties) throws GeneralSecurityException, IOException {
         serverName = properties.getProperty(SERVER_NAME, "");
         String ca = properties.getProperty(CA);

@@ -17,12 +17,27 @@ public interface EndpointProvider {
     /** Returns the provider's representation of the endpoints. */
     SortedMap<String, SortedSet<String>> toContent(DesiredEndpoints endpoints);
 
-    /** Reads the currently published state. */
+    /**
+     * Reads the currently published state.
+     *
+     * @throws PublicationException if the system is not configured, cannot be reached or rejects the query, or if it
+     *     holds an entry that Holdfast must not overwrite, such as another owner's Service
+     */
     PublishedState read() throws PublicationException;
 
-    /** Publishes the endpoints as one update. Returns false if the published state differs from {@code expected}. */
+    /**
+     * Publishes the endpoints as one update. Returns false if the published state differs from {@code expected}.
+     *
+     * @throws PublicationException if the system is not configured, cannot be reached or rejects the update. The update
+     *     may have been applied, in Kubernetes also in part, so the caller must read again
+     */
     boolean replace(PublishedState expected, DesiredEndpoints endpoints) throws PublicationException;
 
-    /** Removes everything that Holdfast has published. Returns false if the state differs from {@code expected}. */
+    /**
+     * Removes everything that Holdfast has published. Returns false if the state differs from {@code expected}.
+     *
+     * @throws PublicationException if the system is not configured, cannot be reached or rejects the removal. Some or
+     *     all entries may have been removed, so the caller must read again
+     */
     boolean withdraw(PublishedState expected) throws PublicationException;
 }

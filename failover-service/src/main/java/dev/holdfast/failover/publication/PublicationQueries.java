@@ -33,7 +33,7 @@ public final class PublicationQueries {
     /**
      * Queries every provider without changing anything.
      *
-     * @throws ProblemException if the cluster does not exist
+     * @throws ProblemException with {@code cluster-not-found} if the cluster does not exist
      */
     public PublicationView status(ClusterId cluster) {
         DesiredState desiredState = store.read(view -> {

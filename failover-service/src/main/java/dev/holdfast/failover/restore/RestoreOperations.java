@@ -44,7 +44,10 @@ public final class RestoreOperations {
     /**
      * Defines the restore. It does not read the repository; the operation fails if the target is not recoverable.
      *
-     * @throws ProblemException if the request is invalid, or would replace data without confirmation
+     * @throws ProblemException with {@code confirmation-required} if it would replace data without confirmation, with
+     *     {@code validation-failed} if the target or the node is invalid, with {@code backups-not-configured} if the
+     *     repository is not declared, with {@code no-primary} if the cluster has none and is not declared for a
+     *     restore, or as for {@link FailoverCommands#requirePostgresCluster}
      */
     public static OperationDefinition define(StateView view, RestoreRequest request) {
         ClusterId id = request.cluster();

@@ -141,7 +141,9 @@ public final class StoreReconciler implements Reconciler<ClusterId>, SignalSourc
     /**
      * Applies an operator's request, and returns the resulting status. The next reconciliation sends the commands.
      *
-     * @throws ProblemException if the request is rejected, a precondition fails or the consensus system is unavailable
+     * @throws ProblemException with {@code no-primary} if the store has none yet, with {@code failover-rejected} if the
+     *     request is rejected, with {@code stale-version} or {@code already-exists} if a precondition fails, or with
+     *     {@code service-unavailable} if the consensus system is unavailable
      */
     public StoreStatus submit(RequestTemplate template, WriteRequest write) {
         lock.lock();

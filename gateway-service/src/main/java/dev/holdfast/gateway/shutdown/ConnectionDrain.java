@@ -42,6 +42,11 @@ public final class ConnectionDrain implements NettyServerCustomizer {
     /** Blocks the calling thread for a duration. */
     @FunctionalInterface
     public interface Sleeper {
+        /**
+         * Returns when the duration has passed.
+         *
+         * @throws InterruptedException if the thread is interrupted before then
+         */
         void sleep(Duration duration) throws InterruptedException;
     }
 

@@ -127,7 +127,13 @@ public final class SnapshotFile {
                 : new FileAttribute<?>[0];
     }
 
-    /** Replaces the file atomically. On failure, the old file is unchanged. */
+    /**
+     * Replaces the file atomically. After a failure, it has either the old or the new content.
+     *
+     * @throws IOException if the directory cannot be created, or the temporary file cannot be created, flushed or
+     *     renamed
+     * @throws JacksonException if writing the content fails, as on a full disk
+     */
     public void write(RoutingState state, Instant now) throws IOException {
         Path parent = file.getParent();
         Files.createDirectories(parent);

@@ -64,16 +64,35 @@ public final class WebhookSender {
         }
     }
 
-    /** Posts {@code body} as JSON, signed if there is a secret. The response body is not read. */
+    /**
+     * Posts {@code body} as JSON, signed if there is a secret. The response body is not read.
+     *
+     * @throws IOException if the receiver cannot be reached, does not respond within the timeout, or returns a status
+     *     other than 2xx. It may have processed the request nevertheless
+     * @throws InterruptedException if interrupted while waiting for the response; the request may have been delivered
+     */
     public void post(URI url, Optional<String> secret, Object body) throws IOException, InterruptedException {
         execute(newPost(url, secret, body));
     }
 
+    /**
+     * Sends a {@code DELETE} request. The response body is not read.
+     *
+     * @throws IOException if the receiver cannot be reached, does not respond within the timeout, or returns a status
+     *     other than 2xx. It may have processed the request nevertheless
+     * @throws InterruptedException if interrupted while waiting for the response; the request may have been delivered
+     */
     public void delete(URI url) throws IOException, InterruptedException {
         execute(newRequest(url).DELETE());
     }
 
-    /** Returns a JSON response of up to 16 MiB, all of which must arrive within the timeout. */
+    /**
+     * Returns a JSON response of up to 16 MiB, all of which must arrive within the timeout.
+     *
+     * @throws IOException if the receiver cannot be reached, the status is not 2xx, or the body is late, too large or
+     *     not JSON
+     * @throws InterruptedException if interrupted while waiting for the response, which cancels the request
+     */
     public JsonNode get(URI url) throws IOException, InterruptedException {
         CompletableFuture<HttpResponse<byte[]>> call = http.sendAsync(
                 newRequest(url).build(),

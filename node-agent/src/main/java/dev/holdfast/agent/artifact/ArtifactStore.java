@@ -34,7 +34,11 @@ public final class ArtifactStore {
     /** One lock per digest, so that an artifact is never downloaded twice concurrently. */
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
-    /** Opens the store, which owns the directory, and deletes the temporary files of a killed agent. */
+    /**
+     * Opens the store, which owns the directory, and deletes the temporary files of a killed agent.
+     *
+     * @throws IOException if the directory cannot be created or listed, or a temporary file cannot be deleted
+     */
     public ArtifactStore(Path directory, HttpDownloader downloader) throws IOException {
         this.directory = directory;
         this.downloader = downloader;
@@ -51,7 +55,14 @@ public final class ArtifactStore {
         return Optional.of(directory.resolve(artifact.sha256())).filter(Files::exists);
     }
 
-    /** Returns the artifact's file, downloading it if necessary. An interrupt cancels and discards the download. */
+    /**
+     * Returns the artifact's file, downloading it if necessary. A failed or canceled download leaves no file.
+     *
+     * @throws ArtifactException if the download fails or times out, the artifact is too large or has another SHA-256,
+     *     or it cannot be stored
+     * @throws InterruptedException if interrupted during the download, or while another thread downloads the same
+     *     artifact
+     */
     public Path fetch(Artifact artifact) throws ArtifactException, InterruptedException {
         ReentrantLock lock = locks.computeIfAbsent(artifact.sha256(), _ -> new ReentrantLock());
         lock.lockInterruptibly();
@@ -83,7 +94,11 @@ public final class ArtifactStore {
         }
     }
 
-    /** Deletes unused artifacts. Each digest is tested immediately before its file would be deleted. */
+    /**
+     * Deletes unused artifacts. Each digest is tested immediately before its file would be deleted.
+     *
+     * @throws IOException if the directory cannot be listed or a file cannot be deleted; the remaining files are kept
+     */
     public void deleteUnless(Predicate<String> isNeeded) throws IOException {
         for (Path file : files()) {
             if (!fileName(file).endsWith(TEMP_SUFFIX) && !isNeeded.test(fileName(file))) {

@@ -31,6 +31,11 @@ public final class AgentRecordFile implements AgentRecordStore {
     /** The content of the file. It is cached, so that damage to the file cannot make a later fence fail. */
     private volatile String stored;
 
+    /**
+     * Creates the state directory if necessary. The file is not read until {@link #load}.
+     *
+     * @throws IOException if the directory cannot be created
+     */
     public AgentRecordFile(Path directory, ClusterId cluster, NodeId node) throws IOException {
         Files.createDirectories(directory);
         this.file = directory.resolve("agent-record.json");
@@ -38,7 +43,12 @@ public final class AgentRecordFile implements AgentRecordStore {
         this.stored = JSON.writeValueAsString(empty);
     }
 
-    /** Fails on an unreadable or foreign record, because treating it as absent would lose the accepted epoch. */
+    /**
+     * Returns the stored record, or an empty one if the file does not exist.
+     *
+     * @throws IOException if the file cannot be read or parsed, or belongs to another node. Treating it as absent would
+     *     lose the accepted epoch
+     */
     @Override
     public AgentRecord load() throws IOException {
         if (!Files.exists(file)) {

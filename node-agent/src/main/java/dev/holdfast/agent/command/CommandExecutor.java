@@ -51,6 +51,7 @@ public final class CommandExecutor {
      *
      * @param responseWait how long {@link #submit} blocks before it reports that the command is in progress
      * @param onCompletion called after each task; must not block
+     * @throws IOException if the stored record is unreadable, or belongs to another node
      */
     public CommandExecutor(
             AgentRecordStore store,
@@ -89,7 +90,10 @@ public final class CommandExecutor {
     /**
      * Executes the command unless it is already satisfied. The response contains no report.
      *
-     * @throws ProblemException if the command is rejected, in which case nothing was done
+     * @throws InterruptedException if interrupted while waiting for the result; the command keeps running
+     * @throws ProblemException with {@code wrong-node}, {@code stale-command} or {@code command-in-progress} if the
+     *     command is rejected, or with {@code command-not-persisted} if the agent record cannot be written. The command
+     *     was not started, except that a lease may have been acquired
      */
     public CommandResponse submit(AgentCommand command) throws InterruptedException {
         Task task;
@@ -175,6 +179,12 @@ public final class CommandExecutor {
     /** An action that the agent performs on its own initiative. */
     @FunctionalInterface
     public interface BackgroundAction {
+        /**
+         * Performs the action, given the current agent record.
+         *
+         * @throws PostgresException if the action fails, which the executor reports as a problem of the node
+         * @throws InterruptedException if a command or a self-fence cancels the action
+         */
         void run(AgentRecord record) throws PostgresException, InterruptedException;
     }
 

@@ -9,13 +9,30 @@ import java.util.Optional;
 /** Performs the actions that commands request. */
 public interface CommandHandler {
 
-    /** Returns whether the requested state already exists. The check is quick and has no side effects. */
+    /**
+     * Returns whether the requested state already exists. The check is quick and has no side effects.
+     *
+     * @throws PostgresException if the server or its files cannot be read, so that the state is unknown
+     * @throws InterruptedException if a later command cancels the check
+     */
     boolean isSatisfied(AgentCommand command, AgentRecord record) throws PostgresException, InterruptedException;
 
-    /** Executes the command, blocking until it is done or interrupted. May be repeated after partial execution. */
+    /**
+     * Executes the command, blocking until it is done or interrupted. May be repeated after partial execution.
+     *
+     * @throws PostgresException if the node's state does not permit the command, or a step fails or times out.
+     *     Completed steps are not undone
+     * @throws InterruptedException if a later command or a self-fence cancels the command
+     */
     Result execute(AgentCommand command, AgentRecord record) throws PostgresException, InterruptedException;
 
-    /** Stops the server of a fenced node. */
+    /**
+     * Stops the server of a fenced node.
+     *
+     * @throws PostgresException if the standby's settings cannot be written or the server cannot be stopped; it may
+     *     still be running
+     * @throws InterruptedException if a later command cancels the fence; the server may still be running
+     */
     void fence() throws PostgresException, InterruptedException;
 
     /**

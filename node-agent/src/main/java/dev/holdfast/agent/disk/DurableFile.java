@@ -26,24 +26,44 @@ public final class DurableFile {
 
     private DurableFile() {}
 
-    /** Replaces the content atomically. The file gets the owner of its directory. */
+    /**
+     * Replaces the content atomically. The file gets the owner of its directory.
+     *
+     * @throws IOException if the temporary file cannot be written, given its owner or renamed, or the directory cannot
+     *     be flushed. The file has either its old or its new content
+     */
     public static void write(Path file, String content) throws IOException {
         writeOwnedBy(parentOf(file), file, content);
     }
 
-    /** Replaces the content atomically. The file gets the owner of the reference path. */
+    /**
+     * Replaces the content atomically. The file gets the owner of the reference path.
+     *
+     * @throws IOException if the temporary file cannot be written, given its owner or renamed, or the directory cannot
+     *     be flushed. The file has either its old or its new content
+     */
     public static void writeOwnedBy(Path ownerReference, Path file, String content) throws IOException {
         Path tempFile = writeTempFile(file, content.getBytes(StandardCharsets.UTF_8));
         copyOwner(ownerReference, tempFile);
         rename(tempFile, file);
     }
 
-    /** Replaces the content of an existing file atomically, and preserves its owner and permissions. */
+    /**
+     * Replaces the content of an existing file atomically, and preserves its owner and permissions.
+     *
+     * @throws IOException if the file does not exist, or its replacement cannot be written, renamed or flushed. The
+     *     file has either its old or its new content
+     */
     public static void replaceContent(Path file, String content) throws IOException {
         replaceContent(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Like {@link #replaceContent(Path, String)}, for a file whose encoding is unknown. */
+    /**
+     * Like {@link #replaceContent(Path, String)}, for a file whose encoding is unknown.
+     *
+     * @throws IOException if the file does not exist, or its replacement cannot be written, renamed or flushed. The
+     *     file has either its old or its new content
+     */
     public static void replaceContent(Path file, byte[] content) throws IOException {
         Path tempFile = writeTempFile(file, content);
         Files.setPosixFilePermissions(tempFile, Files.getPosixFilePermissions(file));
@@ -65,25 +85,44 @@ public final class DurableFile {
         return tempFile;
     }
 
+    /**
+     * Deletes the file if it exists.
+     *
+     * @throws IOException if it cannot be deleted, or its directory cannot be flushed afterward
+     */
     public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
             sync(parentOf(file));
         }
     }
 
-    /** Renames a file or directory within one file system. An existing target file is replaced. */
+    /**
+     * Renames a file or directory within one file system. An existing target file is replaced.
+     *
+     * @throws IOException if the source is missing, the paths are on different file systems or the rename is refused,
+     *     or if the target's directory cannot be flushed after the rename
+     */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         sync(parentOf(to));
     }
 
-    /** Flushes a temporary file to disk, and then renames it within the same file system. */
+    /**
+     * Flushes a temporary file to disk, and then renames it within the same file system.
+     *
+     * @throws IOException if the temporary file cannot be flushed, or {@link #rename} fails; the target is never
+     *     partial
+     */
     public static void moveIntoPlace(Path tempFile, Path file) throws IOException {
         sync(tempFile);
         rename(tempFile, file);
     }
 
-    /** Creates the directory if it does not exist. Its parent must exist. */
+    /**
+     * Creates the directory if it does not exist. Its parent must exist.
+     *
+     * @throws IOException if the path is another kind of file, or the parent cannot be written or flushed
+     */
     public static void createDirectory(Path path) throws IOException {
         Files.createDirectories(path);
         sync(parentOf(path));
@@ -92,6 +131,8 @@ public final class DurableFile {
     /**
      * Gives a file that root has written the owner of the reference path, so that the server can use it. Other users
      * cannot change ownership.
+     *
+     * @throws IOException if the owner of either path cannot be read, or the file system refuses the change
      */
     public static void copyOwner(Path reference, Path file) throws IOException {
         if (Files.getAttribute(file, OWNER).equals(ROOT)) {

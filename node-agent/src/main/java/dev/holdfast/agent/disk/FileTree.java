@@ -12,7 +12,12 @@ public final class FileTree {
 
     private FileTree() {}
 
-    /** Deletes the directory recursively, if it exists. Symbolic links are deleted, not followed. */
+    /**
+     * Deletes the directory recursively, if it exists. Symbolic links are deleted, not followed.
+     *
+     * @throws IOException if an entry cannot be deleted, which leaves a part of the tree
+     * @throws java.io.UncheckedIOException if a subdirectory cannot be listed, in which case nothing is deleted
+     */
     public static void delete(Path directory) throws IOException {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             return;

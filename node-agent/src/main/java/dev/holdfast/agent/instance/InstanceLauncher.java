@@ -44,7 +44,13 @@ public final class InstanceLauncher {
     private final Optional<String> runAs;
     private final Optional<UserPrincipal> owner;
 
-    /** If the agent is root, instances run as {@code runAs}, or in a user namespace if that is empty. */
+    /**
+     * If the agent is root, instances run as {@code runAs}, or in a user namespace if that is empty.
+     *
+     * @throws IOException if the agent's own user cannot be read from {@code /proc}, or the user database cannot be
+     *     queried
+     * @throws IllegalArgumentException if the agent is root and {@code runAs} names no existing user
+     */
     public InstanceLauncher(Optional<String> runAs) throws IOException {
         this.runAs = runAs;
         this.owner = UnprivilegedUser.isAgentRoot() && runAs.isPresent()

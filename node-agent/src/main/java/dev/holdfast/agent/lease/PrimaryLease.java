@@ -34,6 +34,7 @@ public final class PrimaryLease {
      * @param directory the agent's state directory
      * @param data the server's data directory
      * @param instance changes with each start of the agent
+     * @throws IOException if the lease file exists but cannot be read. A malformed file counts as no lease
      */
     public PrimaryLease(BootClock clock, Path directory, Path data, String instance) throws IOException {
         this.clock = clock;
@@ -60,6 +61,8 @@ public final class PrimaryLease {
      *
      * @param grantee the agent process that the lease was granted to
      * @param until the expiry, as an {@link #uptime} value
+     * @throws IOException if the lease was granted to another agent process, has already expired or cannot be written,
+     *     which leaves the expiry unchanged; or if the watchdog cannot be started after the lease has taken effect
      */
     public synchronized void acquire(String grantee, Duration until) throws IOException {
         if (!grantee.equals(instance)) {
@@ -76,14 +79,22 @@ public final class PrimaryLease {
         watchdog.ensureRunning();
     }
 
-    /** Starts the watchdog if a lease is in effect and the watchdog is not running. */
+    /**
+     * Starts the watchdog if a lease is in effect and the watchdog is not running.
+     *
+     * @throws IOException if its script or PID file cannot be accessed, or its process cannot be started
+     */
     public synchronized void ensureWatchdog() throws IOException {
         if (remainingTime().isPositive()) {
             watchdog.ensureRunning();
         }
     }
 
-    /** Releases the lease, which makes the watchdog exit. */
+    /**
+     * Releases the lease, which makes the watchdog exit.
+     *
+     * @throws IOException if the lease file cannot be deleted; the lease and the watchdog then remain in effect
+     */
     public synchronized void release() throws IOException {
         if (expiry.isPresent()) {
             file.delete();

@@ -48,6 +48,11 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
         }
     }
 
+    /**
+     * Reads the control file of the data directory. Its checksum is not verified.
+     *
+     * @throws PostgresException if the file is missing, unreadable or truncated, or has an unknown state
+     */
     public static ControlFile read(Path dataDirectory) throws PostgresException {
         Path file = dataDirectory.resolve("global").resolve("pg_control");
         try {
@@ -57,7 +62,11 @@ public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, 
         }
     }
 
-    /** Returns the 32-bit ID of the first transaction that began after the last checkpoint. */
+    /**
+     * Returns the 32-bit ID of the first transaction that began after the last checkpoint.
+     *
+     * @throws IOException if {@code global/pg_control} is missing or unreadable
+     */
     public static long readNextTransactionId(Path dataDirectory) throws IOException {
         byte[] content = Files.readAllBytes(dataDirectory.resolve("global").resolve("pg_control"));
         return ByteBuffer.wrap(content).order(ByteOrder.nativeOrder()).getLong(NEXT_XID_OFFSET) & 0xFFFF_FFFFL;

@@ -92,7 +92,11 @@ public record EngineSettings(
         return Files.exists(script) ? Optional.of(restoreCommandOf(script)) : restoreCommand;
     }
 
-    /** Returns a restore command for each place to which the node archives; empty if it has none. */
+    /**
+     * Returns a restore command for each place to which the node archives; empty if it has none.
+     *
+     * @throws IOException if the list of repositories exists but cannot be read
+     */
     public List<String> restoreCommands() throws IOException {
         List<String> ids = repositoryIds();
         return ids.isEmpty()
@@ -102,7 +106,11 @@ public record EngineSettings(
                         .toList();
     }
 
-    /** Returns the suffixes of the scripts of the backup repositories in use, in order. */
+    /**
+     * Returns the suffixes of the scripts of the backup repositories in use, in order.
+     *
+     * @throws IOException if the list of repositories exists but cannot be read
+     */
     public List<String> repositoryIds() throws IOException {
         try {
             return Files.readAllLines(backupDirectory().resolve("repositories"));
@@ -111,7 +119,11 @@ public record EngineSettings(
         }
     }
 
-    /** Returns whether segments can reach a backup repository out of order. All nodes have the same setting. */
+    /**
+     * Returns whether segments can reach a backup repository out of order. All nodes have the same setting.
+     *
+     * @throws IOException if the list of repositories or an archiving script exists but cannot be read
+     */
     public boolean archivesAsynchronously() throws IOException {
         for (String id : repositoryIds()) {
             Path script = backupDirectory().resolve("archive-" + id);

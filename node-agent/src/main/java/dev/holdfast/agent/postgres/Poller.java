@@ -23,18 +23,35 @@ public final class Poller {
     /** Blocks the calling thread. */
     @FunctionalInterface
     public interface Sleeper {
+        /**
+         * Returns when the duration has passed.
+         *
+         * @throws InterruptedException if the thread is interrupted before then
+         */
         void sleep(Duration duration) throws InterruptedException;
     }
 
     /** A condition to wait for. */
     @FunctionalInterface
     public interface Condition {
+        /**
+         * Evaluates the condition once.
+         *
+         * @throws PostgresException to end the wait with a failure, instead of being evaluated again
+         * @throws InterruptedException if the evaluation blocks and is interrupted
+         */
         boolean isMet() throws PostgresException, InterruptedException;
     }
 
     /** A lookup that eventually returns a value. */
     @FunctionalInterface
     public interface Search<T> {
+        /**
+         * Looks for the value once, and returns empty if it is not available yet.
+         *
+         * @throws PostgresException to end the wait with a failure, instead of being called again
+         * @throws InterruptedException if the lookup blocks and is interrupted
+         */
         Optional<T> find() throws PostgresException, InterruptedException;
     }
 
@@ -43,17 +60,32 @@ public final class Poller {
         return nanoClock.getAsLong();
     }
 
+    /**
+     * Blocks the calling thread for the duration.
+     *
+     * @throws InterruptedException if the thread is interrupted before the duration has passed
+     */
     public void sleep(Duration duration) throws InterruptedException {
         sleeper.sleep(duration);
     }
 
-    /** Returns whether the condition was met before the timeout. An interrupt ends the wait. */
+    /**
+     * Returns whether the condition was met before the timeout.
+     *
+     * @throws PostgresException as soon as the condition throws it
+     * @throws InterruptedException if the thread is interrupted on entry or during the wait
+     */
     public boolean pollUntil(Duration timeout, Condition condition) throws PostgresException, InterruptedException {
         return find(timeout, () -> condition.isMet() ? Optional.of(true) : Optional.empty())
                 .isPresent();
     }
 
-    /** Returns the first result of the search, or empty after the timeout. An interrupt ends the wait. */
+    /**
+     * Returns the first result of the search, or empty after the timeout.
+     *
+     * @throws PostgresException as soon as the search throws it
+     * @throws InterruptedException if the thread is interrupted on entry or during the wait
+     */
     public <T> Optional<T> find(Duration timeout, Search<T> search) throws PostgresException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException("canceled");

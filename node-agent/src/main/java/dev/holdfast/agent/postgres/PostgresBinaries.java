@@ -49,7 +49,11 @@ public final class PostgresBinaries {
         this.user = user;
     }
 
-    /** Creates an empty directory that belongs to the user that runs the binaries. */
+    /**
+     * Creates an empty directory that belongs to the user that runs the binaries.
+     *
+     * @throws PostgresException if the path exists, its parent is missing or not writable, or the owner cannot be set
+     */
     public void createDirectory(Path path) throws PostgresException {
         try {
             user.createDirectory(path);
@@ -58,7 +62,11 @@ public final class PostgresBinaries {
         }
     }
 
-    /** Returns the bin directory of the newest version in the standard locations, or empty if there is none. */
+    /**
+     * Returns the bin directory of the newest version in the standard locations, or empty if there is none.
+     *
+     * @throws IOException if a standard location exists but cannot be listed
+     */
     public static Optional<Path> findNewestBinDir() throws IOException {
         NavigableMap<Integer, Path> found = new TreeMap<>();
         for (Path location : STANDARD_LOCATIONS) {
@@ -84,14 +92,24 @@ public final class PostgresBinaries {
         return Files.isExecutable(binDir.resolve(program));
     }
 
-    /** Returns the full command that runs the program as an unprivileged user. */
+    /**
+     * Returns the full command that runs the program as an unprivileged user.
+     *
+     * @throws PostgresException if the user that runs PostgreSQL cannot be determined
+     */
     public List<String> commandLine(String program, List<String> arguments) throws PostgresException {
         List<String> command = new ArrayList<>(List.of(binDir.resolve(program).toString()));
         command.addAll(arguments);
         return withUserPrefix(command);
     }
 
-    /** Returns the major version. Fails for an unsupported one, whose file formats the agent may misread. */
+    /**
+     * Returns the major version.
+     *
+     * @throws PostgresException if {@code postgres --version} fails or prints no version, or if the version is
+     *     unsupported, because the agent may misread its file formats
+     * @throws InterruptedException if interrupted while that program runs
+     */
     public int majorVersion() throws PostgresException, InterruptedException {
         Matcher matcher = VERSION.matcher(run("postgres", List.of("--version"), Map.of(), VERSION_TIMEOUT));
         if (!matcher.find()) {
@@ -105,13 +123,25 @@ public final class PostgresBinaries {
         return version;
     }
 
-    /** Runs a program to completion and returns its output. On failure, the exception includes the output. */
+    /**
+     * Runs a program to completion and returns its output.
+     *
+     * @throws PostgresException if it cannot be started, times out and is killed, or exits with a code other than 0.
+     *     The message includes the end of its output
+     * @throws InterruptedException if interrupted while the program runs, which kills it and its descendants
+     */
     public String run(String program, List<String> arguments, Map<String, String> environment, Duration timeout)
             throws PostgresException, InterruptedException {
         return run(commandLine(program, arguments), environment, Optional.empty(), timeout);
     }
 
-    /** Runs a program that may reject its arguments. Returns its output if it did, or empty on success. */
+    /**
+     * Runs a program that may reject its arguments. Returns its output if it did, or empty on success.
+     *
+     * @throws PostgresException if it cannot be started, times out, or exits with a code of 126 or higher, as after a
+     *     signal
+     * @throws InterruptedException if interrupted while the program runs, which kills it and its descendants
+     */
     public Optional<String> runForError(String program, List<String> arguments, Duration timeout)
             throws PostgresException, InterruptedException {
         List<String> command = commandLine(program, arguments);
@@ -122,19 +152,34 @@ public final class PostgresBinaries {
         return result.exitCode() == 0 ? Optional.empty() : Optional.of(result.output());
     }
 
-    /** Runs a system command in the same way and as the same user. */
+    /**
+     * Like {@link #run}, for a system command.
+     *
+     * @throws PostgresException if it cannot be started, times out and is killed, or exits with a code other than 0
+     * @throws InterruptedException if interrupted while the command runs, which kills it and its descendants
+     */
     public String runSystemCommand(List<String> command, Duration timeout)
             throws PostgresException, InterruptedException {
         return run(withUserPrefix(command), Map.of(), Optional.empty(), timeout);
     }
 
-    /** Like {@link #runSystemCommand}, in the given working directory. */
+    /**
+     * Like {@link #runSystemCommand}, in the given working directory.
+     *
+     * @throws PostgresException if it cannot be started, times out and is killed, or exits with a code other than 0
+     * @throws InterruptedException if interrupted while the command runs, which kills it and its descendants
+     */
     public String runIn(Path directory, List<String> command, Duration timeout)
             throws PostgresException, InterruptedException {
         return run(withUserPrefix(command), Map.of(), Optional.of(directory), timeout);
     }
 
-    /** Returns the command with the prefix that runs it as the user of PostgreSQL. */
+    /**
+     * Returns the command with the prefix that runs it as the user of PostgreSQL.
+     *
+     * @throws PostgresException if that user cannot be determined, because the owner of the agent's process or of the
+     *     data directory is unreadable
+     */
     public List<String> withUserPrefix(List<String> command) throws PostgresException {
         try {
             List<String> fullCommand = new ArrayList<>(user.commandPrefix());

@@ -35,7 +35,12 @@ public final class OutputFile {
         return file.resolveSibling(file.getFileName() + ".1");
     }
 
-    /** Truncates the file if it is too large. If the disk is full, the old content is discarded to free the space. */
+    /**
+     * Truncates the file if it is too large. If the disk is full, the old content is discarded to free the space.
+     *
+     * @throws IOException if the file cannot be opened or truncated, or its end cannot be saved. If only copying fails,
+     *     the file is truncated nevertheless
+     */
     public void rotate() throws IOException {
         if (!Files.exists(file) || Files.size(file) <= MAX_SIZE) {
             return;
@@ -65,7 +70,11 @@ public final class OutputFile {
         }
     }
 
-    /** Returns the last lines, oldest first, including lines from before the last rotation. */
+    /**
+     * Returns the last lines, oldest first, including lines from before the last rotation.
+     *
+     * @throws IOException if the file is missing or unreadable, or the rotated file is needed and unreadable
+     */
     public List<String> lastLines(int maxLines) throws IOException {
         List<String> lines = readTail(file);
         if (lines.size() < maxLines && Files.exists(rotatedFile())) {

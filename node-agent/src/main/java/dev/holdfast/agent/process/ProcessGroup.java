@@ -19,7 +19,11 @@ import java.util.Map;
  */
 public record ProcessGroup(String boot, long leader, long started) {
 
-    /** Returns the group of a process that is being started with {@code setsid}. */
+    /**
+     * Returns the group of a process that is being started with {@code setsid}.
+     *
+     * @throws IOException if {@code /proc} has no entry for the process, because it has already exited
+     */
     public static ProcessGroup ledBy(Process process, String boot) throws IOException {
         return ProcessStat.of(process.pid())
                 .map(stat -> new ProcessGroup(boot, process.pid(), stat.started()))

@@ -34,6 +34,7 @@ public final class SystemdScope {
      * @param name of the unit, without the {@code holdfast-} prefix and the PID suffix
      * @param cpu the share under contention, in millicores
      * @param memory the limit in bytes
+     * @throws IOException if the agent's own user cannot be read from {@code /proc}
      */
     public static List<String> commandPrefix(String name, Optional<Long> cpu, Optional<Long> memory)
             throws IOException {

@@ -41,11 +41,21 @@ public final class UnprivilegedUser {
         this.runAs = runAs;
     }
 
+    /**
+     * Returns whether the agent runs with user ID 0.
+     *
+     * @throws IOException if the owner of {@code /proc/self} cannot be read, as on a system other than Linux
+     */
     public static boolean isAgentRoot() throws IOException {
         return ownerUid(Path.of("/proc/self").toRealPath()) == ROOT;
     }
 
-    /** Returns a command prefix that switches the user and then executes the command with the same PID. */
+    /**
+     * Returns a command prefix that switches the user and then executes the command with the same PID.
+     *
+     * @throws IOException if the agent's own user cannot be read, or the owner of the directory or its parent is needed
+     *     and cannot be read
+     */
     public List<String> commandPrefix() throws IOException {
         if (!isAgentRoot()) {
             return List.of();
@@ -72,7 +82,12 @@ public final class UnprivilegedUser {
                 : withGroups(name);
     }
 
-    /** Creates an empty directory that belongs to the user. */
+    /**
+     * Creates an empty directory that belongs to the user.
+     *
+     * @throws IOException if the path exists, its parent is missing or not writable, or the owner is unknown or cannot
+     *     be set. In the last case, the directory remains
+     */
     public void createDirectory(Path path) throws IOException {
         Files.createDirectory(path, OWNER_ONLY);
         if (runAs.isPresent() && ownerUid(path) == ROOT) {

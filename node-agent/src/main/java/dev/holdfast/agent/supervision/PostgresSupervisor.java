@@ -87,12 +87,20 @@ public final class PostgresSupervisor implements AutoCloseable {
         return record.fenced().isPresent() && !(executor.isSteppingDown() && engine.isReady());
     }
 
-    /** Waits until PostgreSQL leaves the known state or the timeout expires. */
+    /**
+     * Waits until PostgreSQL leaves the known state or the timeout expires.
+     *
+     * @throws InterruptedException if interrupted before the state changes or the timeout expires
+     */
     public void awaitStateChange(PostgresState known, Duration timeout) throws InterruptedException {
         awaitStatus(next -> next.state() != known, timeout);
     }
 
-    /** Waits until the status meets the condition or the timeout expires, and returns the status at that time. */
+    /**
+     * Waits until the status meets the condition or the timeout expires, and returns the status at that time.
+     *
+     * @throws InterruptedException if interrupted before the condition is met or the timeout expires
+     */
     public ServerStatus awaitStatus(Predicate<ServerStatus> condition, Duration timeout) throws InterruptedException {
         statusLock.lock();
         try {

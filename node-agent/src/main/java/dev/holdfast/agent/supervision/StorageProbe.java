@@ -29,6 +29,11 @@ public final class StorageProbe {
     /** A write that returns when it has been flushed. */
     @FunctionalInterface
     public interface Write {
+        /**
+         * Writes to the storage, and blocks until the data is flushed.
+         *
+         * @throws IOException if the storage rejects the write or the flush
+         */
         void run() throws IOException;
     }
 

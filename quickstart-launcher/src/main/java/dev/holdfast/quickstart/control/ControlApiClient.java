@@ -58,7 +58,13 @@ public final class ControlApiClient {
         this.newKey = newKey;
     }
 
-    /** Returns the resource, or empty if it does not exist. */
+    /**
+     * Returns the resource, or empty if it does not exist.
+     *
+     * @throws IOException if the API cannot be reached, or returns a status other than 2xx or 404. A timeout, 503 or
+     *     504 is first retried for 30 seconds
+     * @throws InterruptedException if interrupted while waiting for a response or a retry
+     */
     public Optional<JsonNode> get(String path) throws IOException, InterruptedException {
         HttpResponse<String> response = send(requestBuilder(path).GET().build());
         if (response.statusCode() == 404) {
@@ -70,7 +76,8 @@ public final class ControlApiClient {
     /**
      * Polls the resource until it exists and meets the condition.
      *
-     * @throws IOException on timeout, with the last response
+     * @throws IOException on timeout, with the last response, or as soon as {@link #get} fails
+     * @throws InterruptedException if interrupted during a request or between two polls
      */
     public void await(String path, Predicate<JsonNode> condition, Duration timeout)
             throws IOException, InterruptedException {
@@ -84,7 +91,14 @@ public final class ControlApiClient {
         }
     }
 
-    /** Creates or replaces the resource. With {@code version}, succeeds only if that is the current version. */
+    /**
+     * Creates or replaces the resource. With {@code version}, succeeds only if that is the current version.
+     *
+     * @throws IOException if the API cannot be reached or returns a status other than 2xx, such as 412 for another
+     *     version. A timeout, 503 or 504 is first retried for 30 seconds, and leaves the outcome unknown
+     * @throws InterruptedException if interrupted while waiting for a response or a retry; the change may have been
+     *     made
+     */
     public void put(String path, JsonNode declaration, Optional<Long> version)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = writeRequest("PUT", path, declaration);
@@ -92,14 +106,25 @@ public final class ControlApiClient {
         requireSuccess("PUT " + path, send(request.build()));
     }
 
-    /** Creates the resource unless it exists. */
+    /**
+     * Creates the resource unless it exists.
+     *
+     * @throws IOException if the API is unavailable, or rejects the read or the declaration
+     * @throws InterruptedException if interrupted during a request; the resource may have been created
+     */
     public void putIfAbsent(String path, JsonNode declaration) throws IOException, InterruptedException {
         if (get(path).isEmpty()) {
             put(path, declaration, Optional.empty());
         }
     }
 
-    /** Creates the cluster, or applies {@code update} to its declaration and stores the result if it differs. */
+    /**
+     * Creates the cluster, or applies {@code update} to its declaration and stores the result if it differs.
+     *
+     * @throws IOException if the API is unavailable or rejects a request, as it does if the cluster was changed
+     *     concurrently
+     * @throws InterruptedException if interrupted during a request; the change may have been made
+     */
     public void putOrUpdate(String path, JsonNode initial, Consumer<ObjectNode> update)
             throws IOException, InterruptedException {
         Optional<JsonNode> existing = get(path);
@@ -118,7 +143,14 @@ public final class ControlApiClient {
         }
     }
 
-    /** Creates a resource or starts an operation. */
+    /**
+     * Creates a resource or starts an operation.
+     *
+     * @throws IOException if the API cannot be reached or returns a status other than 2xx. A timeout, 503 or 504 is
+     *     first retried for 30 seconds, and leaves the outcome unknown
+     * @throws InterruptedException if interrupted while waiting for a response or a retry; the request may have taken
+     *     effect
+     */
     public void post(String path, JsonNode document) throws IOException, InterruptedException {
         requireSuccess("POST " + path, send(writeRequest("POST", path, document).build()));
     }

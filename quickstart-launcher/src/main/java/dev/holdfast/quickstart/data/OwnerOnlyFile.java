@@ -16,7 +16,11 @@ public final class OwnerOnlyFile {
 
     private OwnerOnlyFile() {}
 
-    /** Replaces the file's content atomically: a reader sees the old text or the new one. */
+    /**
+     * Replaces the file's content atomically: a reader sees the old text or the new one.
+     *
+     * @throws IOException if the temporary file cannot be written, flushed or renamed; the file is unchanged
+     */
     public static void write(Path file, String content) throws IOException {
         Path tempFile = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(tempFile);

@@ -27,6 +27,7 @@ public final class QuickstartDirectory implements AutoCloseable {
      * Creates the directory if necessary, and locks it.
      *
      * @throws InUseException if another quickstart is using it
+     * @throws IOException if the directory cannot be created, or its lock file cannot be written
      */
     public static QuickstartDirectory open(Path path) throws IOException {
         Path root = path.toAbsolutePath().normalize();
@@ -87,7 +88,11 @@ public final class QuickstartDirectory implements AutoCloseable {
         return root.resolve("logs").resolve(process + ".log");
     }
 
-    /** Returns a subdirectory, and creates it with owner-only permissions if necessary. */
+    /**
+     * Returns a subdirectory, and creates it with owner-only permissions if necessary.
+     *
+     * @throws IOException if it cannot be created, or another kind of file has its name
+     */
     public Path subdirectory(String name) throws IOException {
         Path directory = root.resolve(name);
         createOwnerOnly(directory);
@@ -102,6 +107,11 @@ public final class QuickstartDirectory implements AutoCloseable {
         }
     }
 
+    /**
+     * Releases the lock.
+     *
+     * @throws IOException if the lock file cannot be closed
+     */
     @Override
     public void close() throws IOException {
         channel.close();

@@ -46,6 +46,7 @@ public final class Secrets {
      * Loads the secrets from the file, if it exists.
      *
      * @param random generates a secret of letters, digits, hyphens and underscores
+     * @throws IOException if the file exists but cannot be read
      */
     public static Secrets open(Path file, Supplier<String> random) throws IOException {
         Map<String, String> values = Files.exists(file)
@@ -54,7 +55,11 @@ public final class Secrets {
         return new Secrets(file, random, values);
     }
 
-    /** Returns the named secret, which stays the same across calls and restarts. */
+    /**
+     * Returns the named secret, which stays the same across calls and restarts.
+     *
+     * @throws IOException if the secret is new and the file cannot be written
+     */
     public synchronized String get(String name) throws IOException {
         if (!values.containsKey(name)) {
             values.put(name, random.get());
@@ -64,12 +69,20 @@ public final class Secrets {
         return values.get(name);
     }
 
-    /** Returns the secret's SHA-256 in hexadecimal, the form in which services are configured with tokens. */
+    /**
+     * Returns the secret's SHA-256 in hexadecimal, the form in which services are configured with tokens.
+     *
+     * @throws IOException if the secret is new and the file cannot be written
+     */
     public String hash(String name) throws IOException {
         return DigestUtils.sha256Hex(get(name));
     }
 
-    /** Returns the hash of the token that a control service derives from the named secret for {@code scope}. */
+    /**
+     * Returns the hash of the token that a control service derives from the named secret for {@code scope}.
+     *
+     * @throws IOException if the secret is new and the file cannot be written
+     */
     public String derivedHash(String name, String scope) throws IOException {
         return DigestUtils.sha256Hex(DigestUtils.sha256Hex(scope + ":" + get(name)));
     }

@@ -51,12 +51,22 @@ public final class DatabaseCluster {
         this.nanoClock = nanoClock;
     }
 
-    /** Declares the cluster if it is missing, and otherwise only updates its addresses. Its region must exist. */
+    /**
+     * Declares the cluster if it is missing, and otherwise only updates its addresses. Its region must exist.
+     *
+     * @throws IOException if the API is unavailable, or rejects the declaration
+     * @throws InterruptedException if interrupted during a request; the cluster may have been declared
+     */
     public void declare() throws IOException, InterruptedException {
         api.putOrUpdate(PATH, declaration(), this::updateAddresses);
     }
 
-    /** Declares the sample DR plan unless it exists. The cluster must be declared. */
+    /**
+     * Declares the sample DR plan unless it exists. The cluster must be declared.
+     *
+     * @throws IOException if the API is unavailable, or rejects the plan
+     * @throws InterruptedException if interrupted during a request; the plan may have been declared
+     */
     public void declareDrPlan() throws IOException, InterruptedException {
         api.putIfAbsent("/api/v1/dr-plans/" + DR_PLAN, JSON.readTree("""
             {
@@ -72,7 +82,8 @@ public final class DatabaseCluster {
     /**
      * Waits until there is a primary with synchronous standbys, or with async durability.
      *
-     * @throws IOException on timeout, with the cluster's explanation
+     * @throws IOException on timeout, with the cluster's explanation, or if the API is unavailable
+     * @throws InterruptedException if interrupted during a request or between two polls
      */
     public void awaitPrimary(Duration limit) throws IOException, InterruptedException {
         long deadline = nanoClock.getAsLong() + limit.toNanos();
@@ -94,6 +105,7 @@ public final class DatabaseCluster {
      * its server is running.
      *
      * @throws IOException on timeout, with the last connection error
+     * @throws InterruptedException if interrupted between two attempts
      */
     public void awaitConnection(String password, Duration timeout) throws IOException, InterruptedException {
         PGSimpleDataSource source = new PGSimpleDataSource();

@@ -25,7 +25,11 @@ public final class DatabaseNodes {
                 .toList();
     }
 
-    /** Returns the settings of an agent that runs the {@code postgres} and {@code initdb} in {@code binDir}. */
+    /**
+     * Returns the settings of an agent that runs the {@code postgres} and {@code initdb} in {@code binDir}.
+     *
+     * @throws IOException if the node's directory cannot be created, or a new password cannot be stored
+     */
     public static Map<String, Object> settings(
             int number, QuickstartDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
         Map<String, Object> settings = commonSettings(DatabaseCluster.ID, Layout.databaseNode(number), data, binDir);

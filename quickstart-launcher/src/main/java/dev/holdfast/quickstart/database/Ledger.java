@@ -53,7 +53,12 @@ public final class Ledger {
         database.setApplicationName("ledger");
     }
 
-    /** Runs the ledger. The argument is the port of the gateway's read-write listener. */
+    /**
+     * Runs the ledger. The argument is the port of the gateway's read-write listener.
+     *
+     * @throws InterruptedException if the main thread is interrupted between two writes. Database errors are printed
+     *     and retried
+     */
     public static void main(String[] arguments) throws InterruptedException {
         if (arguments.length != 1) {
             System.err.println("usage: Ledger PORT");

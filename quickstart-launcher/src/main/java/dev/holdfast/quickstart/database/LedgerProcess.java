@@ -19,7 +19,11 @@ public final class LedgerProcess {
 
     private LedgerProcess() {}
 
-    /** Returns the definition of a process that runs the ledger from the launcher's jar. */
+    /**
+     * Returns the definition of a process that runs the ledger from the launcher's jar.
+     *
+     * @throws IOException if the database password is new and cannot be stored
+     */
     public static ProcessDefinition definition(Path jar, QuickstartDirectory data, Secrets secrets, Ports ports)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(Jvm.executable()));

@@ -63,7 +63,11 @@ public final class StoreCluster {
                 ETCD, ports.etcd(), command, Map.of(), data.logFile(ETCD), healthy, true, "TERM", STOP_GRACE);
     }
 
-    /** Returns the settings of a node's agent. Nodes are numbered from 1. */
+    /**
+     * Returns the settings of a node's agent. Nodes are numbered from 1.
+     *
+     * @throws IOException if the node's directory cannot be created, or a new password cannot be stored
+     */
     public static Map<String, Object> agentSettings(
             int number, QuickstartDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
         Map<String, Object> settings = DatabaseNodes.commonSettings(CLUSTER, Layout.storeNode(number), data, binDir);

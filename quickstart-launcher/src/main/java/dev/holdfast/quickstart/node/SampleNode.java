@@ -38,7 +38,11 @@ public final class SampleNode {
     private volatile Optional<Integer> fault = Optional.empty();
     private volatile Optional<Integer> healthFault = Optional.empty();
 
-    /** Binds the port. Port 0 selects a free one. */
+    /**
+     * Binds the port. Port 0 selects a free one.
+     *
+     * @throws IOException if the port cannot be bound on the loopback address, as when it is in use
+     */
     public SampleNode(String name, String zone, int port) throws IOException {
         this(name, zone, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
@@ -54,6 +58,8 @@ public final class SampleNode {
     /**
      * Runs a node. The arguments are name, zone and port. The environment variable {@code BIND_ADDRESS} sets the listen
      * address (default: loopback), and {@code FAULT} an error status to respond with from the start.
+     *
+     * @throws IOException if the address cannot be resolved or bound, as when the port is in use
      */
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 3) {

@@ -16,7 +16,11 @@ public final class PortCheck {
 
     private PortCheck() {}
 
-    /** Returns a message with one line per busy port and one with the remedy, or empty if all ports are free. */
+    /**
+     * Returns a message with one line per busy port and one with the remedy, or empty if all ports are free.
+     *
+     * @throws IOException if a socket cannot be created or closed. A port that cannot be bound counts as busy instead
+     */
     public static Optional<String> findBusy(Ports ports) throws IOException {
         List<RequiredPort> busy = new ArrayList<>();
         for (RequiredPort required : ports.requiredPorts()) {

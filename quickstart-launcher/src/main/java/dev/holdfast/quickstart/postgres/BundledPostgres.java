@@ -24,7 +24,12 @@ public final class BundledPostgres {
         this.directory = directory;
     }
 
-    /** Unpacks the binaries for this platform into the directory, unless it already exists. */
+    /**
+     * Unpacks the binaries for this platform into the directory, unless it already exists.
+     *
+     * @throws IOException if there are no binaries for this platform, their archive is invalid, or a file cannot be
+     *     written. No partial directory has the final name
+     */
     public static BundledPostgres unpack(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Path staging = directory.resolveSibling(directory.getFileName() + ".new");

@@ -57,7 +57,15 @@ public final class EmbeddedStore {
         this.userPrefix = userPrefix;
     }
 
-    /** Unpacks the binaries and initializes the data directory, unless an earlier start has done so. */
+    /**
+     * Unpacks the binaries and initializes the data directory, unless an earlier start has done so.
+     *
+     * @throws IOException if the binaries cannot be unpacked, the current user cannot be read from {@code /proc}, or a
+     *     file for {@code initdb} cannot be written
+     * @throws InterruptedException if interrupted while {@code initdb} or the test for user namespaces runs
+     * @throws ProcessFailedException if {@code initdb} fails or times out, or the user is root and user namespaces are
+     *     not available. No partial data directory has the final name
+     */
     public static EmbeddedStore prepare(
             QuickstartDirectory data, Secrets secrets, int port, ProcessSupervisor supervisor)
             throws IOException, InterruptedException, ProcessFailedException {
@@ -69,7 +77,11 @@ public final class EmbeddedStore {
         return store;
     }
 
-    /** Unpacks only the binaries, and returns their directory. */
+    /**
+     * Unpacks only the binaries, and returns their directory.
+     *
+     * @throws IOException if there are no binaries for this platform, or they cannot be unpacked
+     */
     public static Path prepareBinaries(QuickstartDirectory data) throws IOException {
         return unpack(data).binDir();
     }
@@ -83,6 +95,11 @@ public final class EmbeddedStore {
         return binaries.binDir();
     }
 
+    /**
+     * Returns the definition of the server's process, which is ready when it accepts connections.
+     *
+     * @throws IOException if the superuser's password is new and cannot be stored
+     */
     public ProcessDefinition processDefinition() throws IOException {
         List<String> command = new ArrayList<>(userPrefix);
         command.add(binaries.programPath("postgres"));
@@ -102,7 +119,13 @@ public final class EmbeddedStore {
                 STOP_GRACE);
     }
 
-    /** Creates the services' role and database in the running server, unless they exist. */
+    /**
+     * Creates the services' role and database in the running server, unless they exist.
+     *
+     * @throws IOException if a password is new and cannot be stored
+     * @throws SQLException if the server refuses the superuser's connection, or a statement fails. The call can be
+     *     repeated
+     */
     public void createDatabase() throws IOException, SQLException {
         String password = secrets.get(Secrets.POSTGRES_HOLDFAST);
         try (Connection connection = superuserDataSource().getConnection();
@@ -117,12 +140,20 @@ public final class EmbeddedStore {
         }
     }
 
-    /** Returns the environment variables with which a service connects to the database. */
+    /**
+     * Returns the environment variables with which a service connects to the database.
+     *
+     * @throws IOException if the password or the encryption key is new and cannot be stored
+     */
     public Map<String, String> environment() throws IOException {
         return environment("jdbc:postgresql://127.0.0.1:" + port + "/" + DATABASE, secrets);
     }
 
-    /** Returns the environment variables with which a service connects to the store at this JDBC URL. */
+    /**
+     * Returns the environment variables with which a service connects to the store at this JDBC URL.
+     *
+     * @throws IOException if the password or the encryption key is new and cannot be stored
+     */
     public static Map<String, String> environment(String url, Secrets secrets) throws IOException {
         return Map.of(
                 "HOLDFAST_STORE_URL",

@@ -23,7 +23,14 @@ public final class OrphanedProcesses {
 
     private OrphanedProcesses() {}
 
-    /** Stops the processes and reports them. Unrelated processes that have reused a PID are ignored. */
+    /**
+     * Stops the processes and reports them. Unrelated processes that have reused a PID are ignored.
+     *
+     * @throws IOException if the process list cannot be read or cleared, or the shell that sends signals cannot be
+     *     started
+     * @throws InterruptedException if interrupted while waiting for the processes to exit; they stay listed for the
+     *     next start
+     */
     public static void stop(QuickstartDirectory data, Consumer<String> progress)
             throws IOException, InterruptedException {
         ProcessTable table = new ProcessTable(data);

@@ -60,6 +60,11 @@ public final class ProcessSupervisor implements AutoCloseable {
     private final Map<String, SupervisedProcess> supervised = new LinkedHashMap<>();
     private boolean stopping;
 
+    /**
+     * Starts the watchdog, which stops the supervised processes if the launcher is killed.
+     *
+     * @throws IOException if the watchdog cannot be started, or its log cannot be created
+     */
     public ProcessSupervisor(QuickstartDirectory data, Consumer<String> progress, LongSupplier nanoClock)
             throws IOException {
         this.workingDirectory = data.root();
@@ -69,7 +74,12 @@ public final class ProcessSupervisor implements AutoCloseable {
         this.nanoClock = nanoClock;
     }
 
-    /** Starts a process for the first time, with a new log. The previous run's log is kept next to it. */
+    /**
+     * Starts a process for the first time, with a new log. The previous run's log is kept next to it.
+     *
+     * @throws IOException if the previous log cannot be renamed, or the operating system cannot start the command
+     * @throws ProcessFailedException if {@link #stopAll} has been called
+     */
     public synchronized void start(ProcessDefinition definition) throws IOException, ProcessFailedException {
         if (Files.exists(definition.log())) {
             Path previous = definition.log().resolveSibling(definition.log().getFileName() + ".previous");
@@ -83,7 +93,9 @@ public final class ProcessSupervisor implements AutoCloseable {
     /**
      * Waits until the process is ready.
      *
-     * @throws ProcessFailedException if it exits first, or the timeout expires
+     * @throws ProcessFailedException if it exits or is stopped first, or the timeout expires; a timeout leaves it
+     *     running
+     * @throws InterruptedException if interrupted during the wait, which does not affect the process
      */
     public void awaitReady(String name, Duration timeout) throws ProcessFailedException, InterruptedException {
         SupervisedProcess entry = requireEntry(name);
@@ -109,7 +121,10 @@ public final class ProcessSupervisor implements AutoCloseable {
     /**
      * Runs a process to completion, and then removes it.
      *
-     * @throws ProcessFailedException if its exit code is not 0, or the timeout expires
+     * @throws IOException if the process cannot be started or signaled
+     * @throws InterruptedException if interrupted while the process runs, which stops it
+     * @throws ProcessFailedException if its exit code is not 0, the timeout expires, or {@link #stopAll} has been
+     *     called
      */
     public void runToCompletion(ProcessDefinition definition, Duration timeout)
             throws IOException, InterruptedException, ProcessFailedException {
@@ -148,7 +163,12 @@ public final class ProcessSupervisor implements AutoCloseable {
         return Set.copyOf(supervised.keySet());
     }
 
-    /** Stops one process. It is not restarted automatically. */
+    /**
+     * Stops one process. It is not restarted automatically.
+     *
+     * @throws IOException if the shell that sends the stop signal cannot be started
+     * @throws InterruptedException if interrupted while waiting for the exit; the process is not killed then
+     */
     public void stop(String name) throws IOException, InterruptedException {
         SupervisedProcess entry = requireEntry(name);
         synchronized (this) {
@@ -168,7 +188,15 @@ public final class ProcessSupervisor implements AutoCloseable {
         });
     }
 
-    /** Stops the process if it is running, starts it again, and waits until it is ready. */
+    /**
+     * Stops the process if it is running, starts it again, and waits until it is ready.
+     *
+     * @throws IOException if the process cannot be signaled or started
+     * @throws InterruptedException if interrupted while waiting for the old process to exit or the new one to become
+     *     ready
+     * @throws ProcessFailedException if the new process exits or is not ready in time, or {@link #stopAll} has been
+     *     called
+     */
     public void restart(String name, Duration timeout)
             throws IOException, InterruptedException, ProcessFailedException {
         stop(name);
@@ -181,7 +209,12 @@ public final class ProcessSupervisor implements AutoCloseable {
         awaitReady(name, timeout);
     }
 
-    /** Stops all processes group by group, and prevents further starts. Processes in no group stop last. */
+    /**
+     * Stops all processes group by group, and prevents further starts. Processes in no group stop last.
+     *
+     * @throws IOException if the shell that sends a stop signal cannot be started; later groups keep running
+     * @throws InterruptedException if interrupted while waiting for a process to exit; later groups keep running
+     */
     public void stopAll(List<List<String>> stopOrder) throws IOException, InterruptedException {
         List<List<SupervisedProcess>> groups = new ArrayList<>();
         synchronized (this) {
@@ -199,7 +232,11 @@ public final class ProcessSupervisor implements AutoCloseable {
         }
     }
 
-    /** Stops supervising. The watchdog stops any processes that are still running. */
+    /**
+     * Stops supervising. The watchdog stops any processes that are still running.
+     *
+     * @throws IOException if the pipe to the watchdog cannot be closed
+     */
     @Override
     public void close() throws IOException {
         restarts.shutdownNow();

@@ -15,7 +15,11 @@ public interface ReadinessProbe {
     /** The timeout of one attempt. Failed attempts are repeated. */
     Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Returns false, without throwing, until the process is ready. Called repeatedly. */
+    /**
+     * Returns false, without throwing, until the process is ready. Called repeatedly.
+     *
+     * @throws InterruptedException if interrupted while waiting for the process to respond
+     */
     boolean isReady() throws InterruptedException;
 
     /** Ready when every check passes. */

@@ -62,7 +62,13 @@ public final class SampleRegions {
         this.nanoClock = nanoClock;
     }
 
-    /** Declares missing resources, and deploys the sample application unless the current build is deployed. */
+    /**
+     * Declares missing resources, and deploys the sample application unless the current build is deployed.
+     *
+     * @throws IOException if the API is unavailable or rejects a request. Earlier declarations remain, and the call can
+     *     be repeated
+     * @throws InterruptedException if interrupted during a request; some resources may have been declared
+     */
     public void declare() throws IOException, InterruptedException {
         for (String region : layout.regionNames()) {
             api.putIfAbsent("/api/v1/regions/" + region, JSON.valueToTree(Map.of("zones", List.of(ZONE))));
@@ -81,7 +87,8 @@ public final class SampleRegions {
     /**
      * Waits until both regions serve traffic.
      *
-     * @throws IOException on timeout
+     * @throws IOException on timeout, with the latest deployment, or if the API is unavailable
+     * @throws InterruptedException if interrupted during a request or between two polls
      */
     public void awaitTraffic(Duration timeout) throws IOException, InterruptedException {
         long deadline = nanoClock.getAsLong() + timeout.toNanos();

@@ -64,7 +64,11 @@ public final class RestartHookServer implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Binds the port and starts serving. The artifact is the jar of the sample nodes. */
+    /**
+     * Binds the port and starts serving. The artifact is the jar of the sample nodes.
+     *
+     * @throws IOException if the port cannot be bound on the loopback address, as when it is in use
+     */
     public RestartHookServer(
             int port,
             String token,

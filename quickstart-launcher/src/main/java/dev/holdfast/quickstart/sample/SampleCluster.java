@@ -60,14 +60,24 @@ public final class SampleCluster {
         this.api = api;
     }
 
-    /** Declares missing resources, and otherwise only updates addresses. */
+    /**
+     * Declares missing resources, and otherwise only updates addresses.
+     *
+     * @throws IOException if the API is unavailable, or rejects the region or the cluster
+     * @throws InterruptedException if interrupted during a request; either may have been declared
+     */
     public void declare(int nodeCount) throws IOException, InterruptedException {
         api.putIfAbsent(
                 REGION_PATH, JSON.valueToTree(Map.of("displayName", "This machine", "zones", SampleNodes.ZONES)));
         api.putOrUpdate(CLUSTER_PATH, clusterDeclaration(nodeCount), this::updateAddresses);
     }
 
-    /** Returns the sample nodes that should receive traffic, which excludes those that a user has disabled. */
+    /**
+     * Returns the sample nodes that should receive traffic, which excludes those that a user has disabled.
+     *
+     * @throws IOException if the API is unavailable, or the cluster has been deleted
+     * @throws InterruptedException if interrupted while waiting for the API
+     */
     public Set<String> expectedNodes() throws IOException, InterruptedException {
         Set<String> expected = new TreeSet<>();
         JsonNode cluster = api.get(CLUSTER_PATH)
@@ -86,6 +96,7 @@ public final class SampleCluster {
      * Sends requests through the gateway until each node has served one.
      *
      * @throws IOException on timeout, with the missing nodes and their states
+     * @throws InterruptedException if interrupted during a request or between two requests
      */
     public void awaitTraffic(Set<String> expected, Duration timeout) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.gateway() + "/"))

@@ -61,7 +61,12 @@ public final class CacheTrainer {
      */
     public record TrainingRun(String service, List<String> options, Map<String, String> environment) {}
 
-    /** Creates the caches that are missing or belong to another build. */
+    /**
+     * Creates the caches that are missing or belong to another build.
+     *
+     * @throws InterruptedException if interrupted while waiting for the training runs. A cache that cannot be created
+     *     is only reported
+     */
     public void prepare(List<TrainingRun> trainingRuns) throws InterruptedException {
         try (ExecutorService workers = Executors.newFixedThreadPool(
                 PARALLELISM, Thread.ofPlatform().daemon().name("training-", 0).factory())) {

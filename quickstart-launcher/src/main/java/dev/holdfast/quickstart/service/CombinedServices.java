@@ -25,6 +25,11 @@ public final class CombinedServices {
     /** A service's name, main class and Spring properties. */
     record Service(String name, String mainClass, Map<String, Object> settings) {}
 
+    /**
+     * Starts the services that {@code QUICKSTART_SERVICES} lists, each on its own thread. The arguments are ignored.
+     *
+     * @throws InterruptedException if interrupted while a service prepares its context; later services are not started
+     */
     public static void main(String[] arguments) throws InterruptedException {
         String services = Objects.requireNonNull(System.getenv(VARIABLE), VARIABLE + " must be set");
         for (Service service : List.of(JSON.readValue(services, Service[].class))) {

@@ -60,6 +60,8 @@ public final class CompactRuntime {
      *
      * @param home the root of the repository
      * @param caches whether CDS archives are used and created
+     * @throws IOException if a jar of the build is missing or unreadable, or the extracted files cannot be written or
+     *     read. The next call repeats an incomplete extraction
      */
     public static CompactRuntime prepare(Path home, QuickstartDirectory data, boolean caches) throws IOException {
         List<Path> services = Stream.concat(COMBINED.stream(), Stream.of(Services.AGENT))
@@ -146,6 +148,9 @@ public final class CompactRuntime {
     /**
      * Dumps the missing archives at low priority, for the next start. Call it once the processes are ready.
      *
+     * @throws IOException if a class list cannot be read or written, a dump cannot be started, or its archive cannot be
+     *     renamed
+     * @throws InterruptedException if interrupted during a dump, which is killed
      * @throws ProcessFailedException if a dump fails or the quickstart is stopped first; no partial archive is used
      */
     public void dumpArchives(ProcessSupervisor supervisor)

@@ -134,7 +134,11 @@ public final class Services {
         return home.resolve(module).resolve("target").resolve(module + ".jar");
     }
 
-    /** Returns one training run per service, for creating its class archive. */
+    /**
+     * Returns one training run per service, for creating its class archive.
+     *
+     * @throws IOException if a directory of a process cannot be created, or a new secret cannot be stored
+     */
     public List<TrainingRun> trainingRuns() throws IOException {
         Map<String, TrainingRun> trainingRuns = new LinkedHashMap<>();
         for (Launch launch : launches()) {
@@ -145,7 +149,11 @@ public final class Services {
         return List.copyOf(trainingRuns.values());
     }
 
-    /** Defines the processes of all services. Call it after the caches have been prepared. */
+    /**
+     * Defines the processes of all services. Call it after the caches have been prepared.
+     *
+     * @throws IOException if a directory of a process cannot be created, or a new secret cannot be stored
+     */
     public List<ProcessDefinition> processDefinitions() throws IOException {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (Launch launch : launches()) {
@@ -157,7 +165,11 @@ public final class Services {
         return List.copyOf(processes);
     }
 
-    /** Defines the processes of the default topology: one for all services, and one for each database node. */
+    /**
+     * Defines the processes of the default topology: one for all services, and one for each database node.
+     *
+     * @throws IOException if a directory of a process cannot be created, or a new secret cannot be stored
+     */
     public List<ProcessDefinition> compactProcesses(CompactRuntime runtime) throws IOException {
         List<Launch> launches = launches();
         List<Launch> services = launches.stream()

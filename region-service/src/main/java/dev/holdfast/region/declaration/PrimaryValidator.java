@@ -73,7 +73,12 @@ public final class PrimaryValidator {
         }
     }
 
-    /** Throws a {@code ProblemException} if the node cannot be deleted. */
+    /**
+     * Checks that the node can be deleted.
+     *
+     * @throws ProblemException with {@code node-is-primary} if it is the primary, or with {@code cluster-not-ready} if
+     *     the remaining nodes could not provide the synchronous standbys or satisfy the failure domains
+     */
     public static void requireDeletable(ClusterSnapshot cluster, Node node) {
         if (cluster.roleOf(node.id()) == NodeRole.PRIMARY) {
             throw new ProblemException(

@@ -55,7 +55,12 @@ public final class Violations {
                 .toList();
     }
 
-    /** Throws a {@code ProblemException} that lists any errors. Invalid fields take precedence over conflicts. */
+    /**
+     * Reports the collected errors, if there are any.
+     *
+     * @throws ProblemException with {@code validation-failed} if a field is invalid, or else with the code of the first
+     *     conflict
+     */
     public void throwIfAny() {
         List<FieldError> all = all();
         if (all.isEmpty()) {

@@ -58,7 +58,12 @@ public final class DocumentProcessor {
         return SecretFields.keep(declared, stored, violations::add);
     }
 
-    /** Applies a JSON merge patch, and masks the secrets that it omits. Throws a {@code ProblemException} if the result cannot be deserialized. */
+    /**
+     * Applies a JSON merge patch, and masks the secrets that it omits.
+     *
+     * @throws ProblemException with {@code unknown-field}, {@code invalid-value} or {@code malformed-document} if the
+     *     result cannot be deserialized
+     */
     public <T> T applyPatch(T declaration, JsonNode patch, Class<T> type) {
         try {
             T patched = mapper.treeToValue(MergePatch.apply(mapper.valueToTree(declaration), patch), type);

@@ -33,12 +33,20 @@ public interface BackupAgentApi {
 
     /**
      * Returns what is known about a repository, which need not be the node's own, within 24 s. A listing that takes
-     * longer continues, and serves later calls. Fails with {@code repository-unavailable}.
+     * longer continues, and serves later calls.
+     *
+     * @throws org.springframework.web.client.RestClientResponseException with {@code repository-unavailable} if the
+     *     node cannot read the repository
      */
     @PostExchange("/listing")
     RepositoryListing listing(@RequestBody BackupLocation location);
 
-    /** Lists a repository, however long that takes. Fails with {@code repository-unavailable}. */
+    /**
+     * Lists a repository, however long that takes.
+     *
+     * @throws org.springframework.web.client.RestClientResponseException with {@code repository-unavailable} if the
+     *     node cannot read the repository
+     */
     @PostExchange("/catalog")
     BackupCatalog catalog(@RequestBody BackupLocation location);
 

@@ -11,7 +11,11 @@ import java.util.Arrays;
  */
 public record Subnet(@JsonValue String value) {
 
-    /** Throws {@link IllegalArgumentException} if the notation is invalid. */
+    /**
+     * Validates the notation.
+     *
+     * @throws IllegalArgumentException unless the value is an address and a prefix length
+     */
     @JsonCreator
     public Subnet {
         if (value == null || !isSubnet(value)) {

@@ -48,7 +48,8 @@ public final class DrillPlanner {
     /**
      * Plans a drill.
      *
-     * @throws ProblemException if a live drill could lose data, or the store shows an incident
+     * @throws ProblemException with {@code validation-failed} if a live drill could lose data, or with
+     *     {@code incident-in-progress} if it would start during an incident
      */
     public static OperationDefinition define(StateView view, DrPlan plan, DrillMode mode, Optional<String> reason) {
         PlanRun run = PlanRun.of(plan, Optional.of(mode), reason);
@@ -61,7 +62,11 @@ public final class DrillPlanner {
         return run.define(TYPE, List.of(PlanRun.lock(plan.id()), PlanRun.LIVE_DRILL_LOCK), liveSteps(run));
     }
 
-    /** Throws {@code incident-in-progress} unless the list is empty. */
+    /**
+     * Checks that no incident is in progress.
+     *
+     * @throws ProblemException with {@code incident-in-progress} unless the list is empty
+     */
     public static void requireNoIncident(List<String> incidents) {
         if (!incidents.isEmpty()) {
             throw new ProblemException(INCIDENT, describe(incidents));

@@ -59,7 +59,8 @@ public record PlanRun(
     /**
      * Plans a real execution.
      *
-     * @throws ProblemException while a live drill runs, because its rollback could revert this plan's changes
+     * @throws dev.holdfast.api.problem.ProblemException with {@code operation-in-progress} while a live drill runs,
+     *     because its rollback could revert this plan's changes
      */
     public static OperationDefinition defineExecution(StateView view, DrPlan plan, Optional<String> reason) {
         Operations.requireUnlocked(view, List.of(LIVE_DRILL_LOCK));
@@ -70,7 +71,7 @@ public record PlanRun(
     /**
      * Returns the plan's steps, each after its dependencies.
      *
-     * @throws ProblemException if the dependencies form a cycle
+     * @throws dev.holdfast.api.problem.ProblemException with {@code validation-failed} if the dependencies form a cycle
      */
     public static List<OperationStep> orderedSteps(DrPlanSpec plan) {
         return OperationDefinition.inDependencyOrder(plan.steps().stream()

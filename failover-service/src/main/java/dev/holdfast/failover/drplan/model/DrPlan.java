@@ -23,7 +23,11 @@ public record DrPlan(DrPlanId id, DrPlanSpec declaration, Revision version) {
 
     private static final ProblemType NOT_FOUND = ProblemType.of(404, "dr-plan-not-found", "No such DR plan");
 
-    /** Returns the plan, or throws {@code dr-plan-not-found}. */
+    /**
+     * Returns the plan.
+     *
+     * @throws ProblemException with {@code dr-plan-not-found} if it does not exist
+     */
     public static DrPlan require(StateView view, DrPlanId id) {
         return view.resource(TYPE, id)
                 .orElseThrow(() -> new ProblemException(

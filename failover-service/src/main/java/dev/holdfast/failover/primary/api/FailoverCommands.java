@@ -80,7 +80,8 @@ public final class FailoverCommands {
     /**
      * Returns the cluster's primary.
      *
-     * @throws ProblemException if the cluster does not exist or has no primary
+     * @throws ProblemException with {@code cluster-not-found} if the cluster does not exist, or with {@code no-primary}
+     *     if it has no primary
      */
     public static ClusterPrimary requirePrimary(StateView view, ClusterId cluster) {
         return requirePrimary(requireActivePassiveCluster(view, cluster));
@@ -106,7 +107,12 @@ public final class FailoverCommands {
         return snapshot;
     }
 
-    /** Returns the cluster, or throws a {@link ProblemException} unless it is a PostgreSQL cluster. */
+    /**
+     * Returns a PostgreSQL cluster.
+     *
+     * @throws ProblemException with {@code cluster-not-found} if it does not exist, with {@code no-primary} if it is
+     *     not active-passive, or with {@code wrong-kind-of-cluster} if it is of another active-passive type
+     */
     public static ClusterSnapshot requirePostgresCluster(StateView view, ClusterId cluster) {
         ClusterSnapshot snapshot = requireActivePassiveCluster(view, cluster);
         if (!snapshot.cluster().spec().hasAgents()) {
@@ -201,7 +207,8 @@ public final class FailoverCommands {
     /**
      * Applies the request, or rejects it without other changes. Both outcomes are journaled.
      *
-     * @throws ProblemException if the target is not a node of the cluster
+     * @throws ProblemException with {@code cluster-not-found} or {@code no-primary} as for {@link #requirePrimary}, or
+     *     with {@code validation-failed} if the target is not a node of the cluster
      */
     public Outcome applyRequest(
             StateChange change, ClusterId cluster, StatusResponses responses, RequestTemplate template) {
@@ -303,7 +310,8 @@ public final class FailoverCommands {
     /**
      * Schedules a switchover or rejects it. Both outcomes are journaled.
      *
-     * @throws ProblemException if the time or the target is invalid
+     * @throws ProblemException with {@code cluster-not-found} or {@code no-primary} as for {@link #requirePrimary}, or
+     *     with {@code validation-failed} if the time or the target is invalid
      */
     public static Outcome scheduleSwitchover(
             StateChange change, ClusterId cluster, SwitchoverRequest request, boolean force, String caller) {

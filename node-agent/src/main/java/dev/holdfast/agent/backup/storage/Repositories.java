@@ -47,8 +47,10 @@ public final class Repositories {
     /**
      * Opens the repository without reading it.
      *
-     * @throws PostgresException if its directory does not exist or was written by the other engine, or if pgBackRest is
-     *     declared but missing or too old
+     * @throws IOException never at present; a directory that cannot be created causes a {@link PostgresException}
+     * @throws PostgresException if its directory does not exist or was written by the other engine, if pgBackRest is
+     *     declared but missing or too old, or if the node's directory for archiving scripts cannot be created
+     * @throws InterruptedException if interrupted while the versions of pgBackRest and PostgreSQL are determined
      */
     public Repository open(BackupLocation location) throws IOException, PostgresException, InterruptedException {
         if (Files.notExists(local.settings().backupDirectory())) {
@@ -91,7 +93,12 @@ public final class Repositories {
         }
     }
 
-    /** Deletes the key files and certificates that were written for pgBackRest. They are written again when needed. */
+    /**
+     * Deletes the key files and certificates that were written for pgBackRest. They are written again when needed.
+     *
+     * @throws IOException if their directory cannot be listed or a file cannot be deleted, so that a secret may remain
+     *     on disk
+     */
     public void deleteCredentials() throws IOException {
         PgBackRestEnvironment.deleteFiles(local.settings());
     }

@@ -88,6 +88,9 @@ public final class BaseBackup {
      *
      * @param progress receives the percentage of files that are copied
      * @return the LSN up to which WAL must be replayed to make the copy consistent
+     * @throws PostgresException if the connection, a query or the inspector fails, a file cannot be written, or the
+     *     upstream lists a path outside its data directory
+     * @throws InterruptedException if the thread is interrupted, which is checked before each file
      */
     public static Lsn copy(
             PostgresClient upstream, Duration callTimeout, Path target, Inspector inspector, IntConsumer progress)

@@ -38,7 +38,12 @@ public final class DataDirectoryCopier {
         this.timeouts = settings.timeouts();
     }
 
-    /** Discards any previous copy. Throws, with a remedy, if the upstream cannot be cloned or does not fit. */
+    /**
+     * Discards any previous copy, and checks that the upstream can be cloned.
+     *
+     * @throws PostgresException if the previous copy cannot be deleted, the upstream cannot be queried or has
+     *     tablespaces, the copy would not fit, or the data directory is a mount point
+     */
     public void prepareClone(PostgresClient source) throws PostgresException {
         swap.discardStaging();
         BaseBackup.requireNoTablespaces(source, timeouts.call());
@@ -48,6 +53,11 @@ public final class DataDirectoryCopier {
     /**
      * Clones the upstream to the staging directory. The space must have been checked, and this node's slot must exist
      * to retain WAL.
+     *
+     * @throws PostgresException if the staging directory cannot be created, or copying fails or times out. The partial
+     *     copy is deleted
+     * @throws InterruptedException if interrupted while copying; the partial copy remains until the next attempt
+     *     discards it
      */
     public void clone(Endpoint upstream, PostgresClient source) throws PostgresException, InterruptedException {
         try {
@@ -73,6 +83,10 @@ public final class DataDirectoryCopier {
     /**
      * Copies the stopped server's data to the staging directory, and rewinds the copy. Returns the reason for a
      * failure, or empty on success.
+     *
+     * @throws PostgresException if the tablespaces cannot be listed, or the previous copy cannot be deleted
+     * @throws InterruptedException if interrupted while copying or rewinding; the partial copy remains until the next
+     *     attempt discards it
      */
     public Optional<String> rewindCopy(Endpoint upstream, PostgresClient source)
             throws PostgresException, InterruptedException {
@@ -134,6 +148,10 @@ public final class DataDirectoryCopier {
     /**
      * If {@code pg_wal} is a link, moves the old WAL into the old data directory, and the staging copy's WAL to the
      * link's target. Leaves the marker set. The server must be stopped.
+     *
+     * @throws PostgresException if the marker cannot be read or set, or WAL cannot be copied, deleted or linked. The
+     *     old WAL is saved before the target is emptied, and a repeated call continues the move
+     * @throws InterruptedException if interrupted while WAL is copied or flushed; a repeated call continues the move
      */
     public void preserveWalLink(UnusableDataMarker marker) throws PostgresException, InterruptedException {
         try {

@@ -55,7 +55,11 @@ public final class DataDirectorySwap {
         return siblingPath(".new");
     }
 
-    /** Checks that a copy of at least this size fits on the disk and can be renamed to the data directory. */
+    /**
+     * Checks that a copy of at least this size fits on the disk and can be renamed to the data directory.
+     *
+     * @throws PostgresException if the data directory is a mount point, or the free space is too small or unknown
+     */
     public void requireSpace(long bytes) throws PostgresException {
         if (isMountPoint()) {
             throw new PostgresException("Cannot replace " + data + " with a new copy, because it is a mount point."
@@ -100,6 +104,11 @@ public final class DataDirectorySwap {
         }
     }
 
+    /**
+     * Deletes the staging directory, if it exists.
+     *
+     * @throws PostgresException if one of its files cannot be deleted
+     */
     public void discardStaging() throws PostgresException {
         try {
             FileTree.delete(stagingDirectory());
@@ -109,7 +118,12 @@ public final class DataDirectorySwap {
         }
     }
 
-    /** Makes the staging directory the data directory. Returns the new location of the old data, if any. */
+    /**
+     * Makes the staging directory the data directory. Returns the new location of the old data, if any.
+     *
+     * @throws PostgresException if the data directory or its parent cannot be read, or a rename fails. If only the
+     *     second rename fails, there is no data directory until {@link #recover} restores the old one
+     */
     public Optional<Path> swapIn(Instant now) throws PostgresException {
         try {
             Optional<Path> retained = Optional.empty();
@@ -153,6 +167,11 @@ public final class DataDirectorySwap {
                 .orElse(now);
     }
 
+    /**
+     * Restores the newest retained directory if it holds a database and the data directory is absent or empty.
+     *
+     * @throws PostgresException if the data directory or its parent cannot be read, or the rename fails
+     */
     public void recover() throws PostgresException {
         try {
             if (FileTree.isAbsentOrEmpty(data)) {
@@ -193,7 +212,11 @@ public final class DataDirectorySwap {
         return !Files.notExists(retained.resolve("PG_VERSION"));
     }
 
-    /** Returns the retained data directories, oldest first. */
+    /**
+     * Returns the retained data directories, oldest first.
+     *
+     * @throws PostgresException if the parent of the data directory cannot be listed
+     */
     public List<Path> retainedDirectories() throws PostgresException {
         try (Stream<Path> siblings = Files.list(parentDirectory())) {
             return siblings.filter(path -> retainedSince(path).isPresent())
@@ -211,6 +234,8 @@ public final class DataDirectorySwap {
     /**
      * Returns the directories that exceed the retention time or the number of copies, oldest first. Databases and saved WAL
      * are counted separately, so that WAL never displaces a database.
+     *
+     * @throws PostgresException if the parent of the data directory cannot be listed
      */
     public List<Path> expiredDirectories(Duration retention, int copies, Instant now) throws PostgresException {
         List<Path> retained = retainedDirectories();
@@ -227,7 +252,12 @@ public final class DataDirectorySwap {
                 .toList();
     }
 
-    /** Deletes a retained directory. Renames it first, so that a partial one is never restored after a crash. */
+    /**
+     * Deletes a retained directory. Renames it first, so that a partial one is never restored after a crash.
+     *
+     * @throws PostgresException if the directory cannot be renamed, or its files or those of an earlier deletion cannot
+     *     be deleted. {@link #finishDeleting} removes what is left after the rename
+     */
     public void delete(Path retained) throws PostgresException {
         finishDeleting();
         try {
@@ -238,6 +268,11 @@ public final class DataDirectorySwap {
         finishDeleting();
     }
 
+    /**
+     * Deletes what an interrupted or failed {@link #delete} has left, if anything.
+     *
+     * @throws PostgresException if one of those files cannot be deleted
+     */
     public void finishDeleting() throws PostgresException {
         try {
             FileTree.delete(siblingPath(DELETED_SUFFIX));

@@ -46,7 +46,13 @@ public final class InPlaceRewind {
         this.copier = copier;
     }
 
-    /** Returns whether {@code pg_rewind} is installed, and another standby has flushed the primary's WAL beyond the fork. */
+    /**
+     * Returns whether {@code pg_rewind} is installed, and another standby has flushed the primary's WAL beyond the
+     * fork.
+     *
+     * @throws PostgresException if the primary cannot be queried
+     * @throws InterruptedException if interrupted while waiting for another standby to catch up
+     */
     public boolean isSafe(PostgresClient primary, Lsn fork) throws PostgresException, InterruptedException {
         String ownSlot = SlotName.of(local.settings().node());
         String otherSlots =
@@ -67,6 +73,10 @@ public final class InPlaceRewind {
      * Saves what the rewind destroys, and returns the directory that holds it. The server must be stopped.
      *
      * @param diverged the WAL that the primary lacks
+     * @throws PostgresException if the files cannot be listed, copied or flushed, or the copy cannot be renamed. The
+     *     data directory is unchanged, and must not be rewound
+     * @throws InterruptedException if interrupted while the files are copied or flushed; the data directory is
+     *     unchanged
      */
     public Path saveDivergedWal(DivergedWal.Extent diverged, long segmentSize, Instant now)
             throws PostgresException, InterruptedException {
@@ -107,6 +117,10 @@ public final class InPlaceRewind {
      *
      * @param saved the result of {@link #saveDivergedWal}
      * @return the error; empty on success
+     * @throws PostgresException if the settings, the marker or {@code standby.signal} cannot be written, or the
+     *     checkpoint on the primary fails. A failure of {@code pg_rewind} itself is returned instead
+     * @throws InterruptedException if interrupted while {@code pg_rewind} runs. The marker stays set, so the node must
+     *     be cloned
      */
     public Optional<String> rewind(Endpoint upstream, PostgresClient primary, Path saved)
             throws PostgresException, InterruptedException {

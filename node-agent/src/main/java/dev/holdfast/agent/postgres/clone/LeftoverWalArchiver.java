@@ -101,7 +101,14 @@ public final class LeftoverWalArchiver {
         return complete.contains(retained);
     }
 
-    /** Runs one pass. Failures are retried in the next pass. */
+    /**
+     * Runs one pass. A file that the archive rejects is retried in the next pass; see {@link #lastError}.
+     *
+     * @throws PostgresException if the server cannot be queried, its WAL directory, the retained directories or the
+     *     archiving scripts cannot be read, or a file cannot be compared or marked as archived
+     * @throws InterruptedException if interrupted while a file is copied, archived or fetched; the next pass repeats
+     *     that file
+     */
     public void archiveLeftovers() throws PostgresException, InterruptedException {
         if (!local.isRunning()) {
             return;

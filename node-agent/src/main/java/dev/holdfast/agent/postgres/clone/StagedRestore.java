@@ -42,12 +42,21 @@ public final class StagedRestore {
         return data.resolveSibling(data.getFileName() + ".restore");
     }
 
-    /** Declares the recovered and cleanly stopped database complete. */
+    /**
+     * Declares the recovered and cleanly stopped database complete.
+     *
+     * @throws IOException if the marker cannot be written durably
+     */
     public void markStaged(UUID id) throws IOException {
         DurableFile.write(stagedData().resolve(MARKER), markerContent(id));
     }
 
-    /** Records in the history file of the recovered database which timeline it takes the place of. */
+    /**
+     * Records in the history file of the recovered database which timeline it takes the place of.
+     *
+     * @throws IOException if the history file is missing or cannot be rewritten
+     * @throws PostgresException if the control file of the recovered database cannot be read
+     */
     public void recordReplacedTimeline(long replaced) throws IOException, PostgresException {
         long timeline = ControlFile.read(stagedData()).timeline();
         Path history = stagedData().resolve("pg_wal").resolve(TimelineHistory.fileName(timeline));
@@ -56,6 +65,11 @@ public final class StagedRestore {
         DurableFile.replaceContent(history, content.getBytes(StandardCharsets.ISO_8859_1));
     }
 
+    /**
+     * Returns whether the data of this restore is complete and waits to be installed.
+     *
+     * @throws PostgresException if the marker may exist but cannot be read
+     */
     public boolean isStaged(UUID id) throws PostgresException {
         return hasMarker(stagedData(), id);
     }
@@ -70,11 +84,20 @@ public final class StagedRestore {
         return directory().resolve("preview-open");
     }
 
+    /**
+     * Returns whether the data directory holds the data that this restore has installed on this node.
+     *
+     * @throws PostgresException if the marker may exist but cannot be read
+     */
     public boolean isInstalled(UUID id) throws PostgresException {
         return hasMarker(local.settings().data(), id);
     }
 
-    /** Removes the marker that a backup of an earlier restore contains. */
+    /**
+     * Removes the marker that a backup of an earlier restore contains.
+     *
+     * @throws IOException if the marker exists but cannot be deleted durably
+     */
     public static void removeMarker(Path data) throws IOException {
         DurableFile.delete(data.resolve(MARKER));
     }
@@ -83,6 +106,11 @@ public final class StagedRestore {
      * Makes the staged database the data directory. The server must be stopped.
      *
      * @return where the old data is retained; empty if there was none, or if this was done before
+     * @throws PostgresException if a server process is running, the data directory holds something other than a
+     *     database, the staged data is missing or its preview is open, or a file operation fails. The old data is never
+     *     deleted, and the call can be repeated
+     * @throws InterruptedException if interrupted while WAL is moved to the target of a {@code pg_wal} link; the call
+     *     can be repeated
      */
     public Optional<Path> install(UUID id, Instant now) throws PostgresException, InterruptedException {
         if (isInstalled(id)) {

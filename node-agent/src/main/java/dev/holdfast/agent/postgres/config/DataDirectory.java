@@ -74,6 +74,11 @@ public final class DataDirectory {
         return Files.exists(path.resolve("PG_VERSION"));
     }
 
+    /**
+     * Returns the major version of PostgreSQL that the directory belongs to.
+     *
+     * @throws PostgresException if {@code PG_VERSION} is missing, unreadable or not an integer
+     */
     public int majorVersion() throws PostgresException {
         return runFileOperation(
                 "read PG_VERSION",
@@ -81,6 +86,11 @@ public final class DataDirectory {
                         Files.readString(path.resolve("PG_VERSION")).strip()));
     }
 
+    /**
+     * Reads {@code global/pg_control}.
+     *
+     * @throws PostgresException if the file is missing, unreadable or truncated, or has an unknown state
+     */
     public ControlFile readControlFile() throws PostgresException {
         return ControlFile.read(path);
     }
@@ -89,12 +99,20 @@ public final class DataDirectory {
         return Files.exists(path.resolve(STANDBY_SIGNAL));
     }
 
-    /** Returns whether the directory links to tablespaces in other locations. */
+    /**
+     * Returns whether the directory links to tablespaces in other locations.
+     *
+     * @throws PostgresException if {@code pg_tblspc} exists but cannot be listed
+     */
     public boolean hasTablespaces() throws PostgresException {
         return runFileOperation("list tablespaces", () -> !FileTree.isAbsentOrEmpty(path.resolve("pg_tblspc")));
     }
 
-    /** Ensures that the server starts as a standby, regardless of who starts it. */
+    /**
+     * Ensures that the server starts as a standby, regardless of who starts it.
+     *
+     * @throws PostgresException if {@code standby.signal} is missing and cannot be written durably
+     */
     public void createStandbySignal() throws PostgresException {
         runFileOperation("create " + STANDBY_SIGNAL, () -> {
             if (!hasStandbySignal()) {
@@ -104,6 +122,11 @@ public final class DataDirectory {
         });
     }
 
+    /**
+     * Deletes {@code standby.signal} if it exists, so that the server next starts as a primary.
+     *
+     * @throws PostgresException if the file cannot be deleted durably
+     */
     public void removeStandbySignal() throws PostgresException {
         runFileOperation("remove " + STANDBY_SIGNAL, () -> {
             DurableFile.delete(path.resolve(STANDBY_SIGNAL));
@@ -111,7 +134,12 @@ public final class DataDirectory {
         });
     }
 
-    /** Writes the managed settings and the {@code pg_hba.conf} block. Adds the include directive once. */
+    /**
+     * Writes the managed settings and the {@code pg_hba.conf} block. Adds the include directive once.
+     *
+     * @throws PostgresException if {@code postgresql.conf} or {@code pg_hba.conf} cannot be read, or a file cannot be
+     *     written. Each file is replaced atomically, but some may be new while others are old
+     */
     public void configure(
             ManagedSettings settings,
             EngineSettings.Credentials credentials,
@@ -161,7 +189,12 @@ public final class DataDirectory {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** Writes and flushes a file in the data directory and in {@code pg_wal}, which may be on different file systems. */
+    /**
+     * Writes and flushes a file in the data directory and in {@code pg_wal}, which may be on different file systems.
+     *
+     * @throws IOException if an existing probe file cannot be written or flushed. Failing to create one is not an
+     *     error, because PostgreSQL may still be able to commit
+     */
     public void probeStorage() throws IOException {
         for (Path directory : List.of(path, path.resolve("pg_wal"))) {
             Path file = directory.resolve(STORAGE_PROBE);
@@ -207,6 +240,8 @@ public final class DataDirectory {
      * Configures this copy so that PostgreSQL's tools use the original's configuration. That may be outside the data
      * directory, where some versions of {@code pg_rewind} do not find it, and may set {@code data_directory} to the
      * original.
+     *
+     * @throws PostgresException if the copy's {@code postgresql.conf} cannot be written
      */
     public void configureAsCopy(Path originalConfiguration, Optional<String> restoreCommand) throws PostgresException {
         runFileOperation("write the settings of the copy", () -> {
@@ -219,13 +254,21 @@ public final class DataDirectory {
         });
     }
 
-    /** Returns whether {@code pg_hba.conf} rejects all connections except those of the agents. */
+    /**
+     * Returns whether {@code pg_hba.conf} rejects all connections except those of the agents.
+     *
+     * @throws PostgresException if the file is missing or unreadable
+     */
     public boolean areClientsBlocked() throws PostgresException {
         return runFileOperation(
                 "read pg_hba.conf", () -> HbaBlock.blocksClients(readBytewise(configuration.resolve("pg_hba.conf"))));
     }
 
-    /** Returns the modification times of the main configuration files, which are empty for a missing file. */
+    /**
+     * Returns the modification times of the main configuration files, which are empty for a missing file.
+     *
+     * @throws PostgresException if a time cannot be read for another reason than a missing file
+     */
     public List<Optional<FileTime>> configurationTimes() throws PostgresException {
         return runFileOperation("read the times of the configuration files", () -> {
             List<Optional<FileTime>> times = new ArrayList<>();
@@ -243,7 +286,12 @@ public final class DataDirectory {
         });
     }
 
-    /** Copies the user's configuration files from another data directory of this node. */
+    /**
+     * Copies the user's configuration files from another data directory of this node.
+     *
+     * @throws PostgresException if a file cannot be copied or flushed. Files are not replaced atomically, so that one
+     *     may be missing or partial
+     */
     public void copyUserConfigurationFrom(Path other) throws PostgresException {
         runFileOperation("copy the configuration files from " + other, () -> {
             for (String name : USER_CONFIGURATION_FILES) {
@@ -264,6 +312,8 @@ public final class DataDirectory {
      * delete from the source's archive. Only the managed settings can set them again.
      *
      * @param hasInheritedFiles whether {@code postgresql.conf} and its includes may have come from the backup
+     * @throws PostgresException if {@code PG_VERSION} cannot be read, or a configuration file cannot be rewritten. The
+     *     server must not be started then
      */
     public void disableInheritedCommands(boolean hasInheritedFiles) throws PostgresException {
         Map<String, String> disabled = new TreeMap<>(Map.of(
@@ -301,7 +351,11 @@ public final class DataDirectory {
         }
     }
 
-    /** Returns whether the managed settings on disk equal these. */
+    /**
+     * Returns whether the managed settings on disk equal these.
+     *
+     * @throws PostgresException if their file exists but cannot be read
+     */
     public boolean hasSettings(ManagedSettings settings) throws PostgresException {
         Path file = managedSettingsFile();
         return runFileOperation(
@@ -319,7 +373,11 @@ public final class DataDirectory {
         return !Files.notExists(path.resolve(AHEAD));
     }
 
-    /** Sets or clears the mark that {@link #isMarkedAhead} reads. */
+    /**
+     * Sets or clears the mark that {@link #isMarkedAhead} reads.
+     *
+     * @throws PostgresException if the file that holds the mark cannot be written or deleted durably
+     */
     public void markAhead(boolean isAhead) throws PostgresException {
         if (isAhead == isMarkedAhead()) {
             return;
@@ -334,7 +392,11 @@ public final class DataDirectory {
         });
     }
 
-    /** Records the fencing token of the command that cloned this directory. An empty token removes the record. */
+    /**
+     * Records the fencing token of the command that cloned this directory. An empty token removes the record.
+     *
+     * @throws PostgresException if the file that holds the token cannot be written or deleted durably
+     */
     public void markCloned(NodeId node, Optional<FencingToken> token) throws PostgresException {
         runFileOperation("update " + CLONED_BY, () -> {
             Path file = path.resolve(CLONED_BY);
@@ -349,7 +411,11 @@ public final class DataDirectory {
         });
     }
 
-    /** Returns the token of the command that cloned this directory; empty for original data or another node's copy. */
+    /**
+     * Returns the token of the command that cloned this directory; empty for original data or another node's copy.
+     *
+     * @throws PostgresException if the file that holds the token cannot be read, or its epoch or step is not a number
+     */
     public Optional<FencingToken> clonedBy(NodeId node) throws PostgresException {
         Path file = path.resolve(CLONED_BY);
         return runFileOperation("read " + file, () -> {

@@ -74,6 +74,11 @@ public final class DeclaredParameters {
         }
     }
 
+    /**
+     * Returns the stored parameters, which are empty if none have been saved.
+     *
+     * @throws PostgresException if {@code parameters.json} exists but cannot be read or parsed
+     */
     public StoredParameters load() throws PostgresException {
         try {
             return file.read().orElse(StoredParameters.EMPTY);
@@ -82,7 +87,11 @@ public final class DeclaredParameters {
         }
     }
 
-    /** Returns the parameters to write to the configuration. The cluster's take precedence over the agent's. */
+    /**
+     * Returns the parameters to write to the configuration. The cluster's take precedence over the agent's.
+     *
+     * @throws PostgresException if {@code parameters.json} exists but cannot be read or parsed
+     */
     public Map<String, String> effectiveParameters() throws PostgresException {
         Map<String, String> all = new HashMap<>(agentParameters);
         StoredParameters stored = load();
@@ -94,6 +103,8 @@ public final class DeclaredParameters {
     /**
      * Records the desired parameters before they are applied. The running server's values are unknown until
      * {@link #completeChange}.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, parsed or written
      */
     public void beginChange(Map<String, String> parameters) throws PostgresException {
         StoredParameters stored = load();
@@ -102,18 +113,30 @@ public final class DeclaredParameters {
                 parameters, stored.lastKnownGood(), Optional.empty(), Map.of(), Optional.of(previous)));
     }
 
-    /** Restores the parameters that were desired before the change. */
+    /**
+     * Restores the parameters that were desired before the change.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, parsed or written
+     */
     public void rollBack(StoredParameters before) throws PostgresException {
         Map<String, String> previous = before.previous().orElse(before.desired());
         save(before.withDesired(previous).withPrevious(Optional.of(previous)));
     }
 
-    /** Records that the server has loaded the desired parameters, or will load them when it starts. */
+    /**
+     * Records that the server has loaded the desired parameters, or will load them when it starts.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, parsed or written
+     */
     public void completeChange() throws PostgresException {
         save(load().withPrevious(Optional.empty()));
     }
 
-    /** Records the primary's values, because its clone does not start as a standby with lower ones. */
+    /**
+     * Records the primary's values, because its clone does not start as a standby with lower ones.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, parsed or written
+     */
     public void setStandbyMinimums(Map<String, String> primaryValues) throws PostgresException {
         save(load().withStandbyMinimums(primaryValues));
     }
@@ -126,7 +149,11 @@ public final class DeclaredParameters {
         }
     }
 
-    /** Records that the server runs with all desired parameters. */
+    /**
+     * Records that the server runs with all desired parameters.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, parsed or written
+     */
     public void markKnownGood() throws PostgresException {
         StoredParameters stored = load();
         if (!stored.matchesLastKnownGood()) {
@@ -134,7 +161,11 @@ public final class DeclaredParameters {
         }
     }
 
-    /** Reverts to the parameters with which the server last started. */
+    /**
+     * Reverts to the parameters with which the server last started.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, parsed or written
+     */
     public void revertToLastKnownGood(String reason) throws PostgresException {
         StoredParameters stored = load();
         RejectedParameters rejected = new RejectedParameters(ServerParameters.digest(stored.desired()), reason);
@@ -143,11 +174,21 @@ public final class DeclaredParameters {
                 .withPrevious(Optional.empty()));
     }
 
-    /** Records that these parameters were rejected, without changing the desired ones. */
+    /**
+     * Records that these parameters were rejected, without changing the desired ones.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, parsed or written
+     */
     public void markRejected(Map<String, String> parameters, String reason) throws PostgresException {
         save(load().withRejected(Optional.of(new RejectedParameters(ServerParameters.digest(parameters), reason))));
     }
 
+    /**
+     * Replaces the stored parameters atomically.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be written, or its current content cannot be read or
+     *     parsed
+     */
     public void save(StoredParameters stored) throws PostgresException {
         try {
             file.write(stored);

@@ -32,6 +32,11 @@ public final class ProblemRegistry {
     /** A task that can fail. */
     @FunctionalInterface
     public interface Task {
+        /**
+         * Performs the task once.
+         *
+         * @throws PostgresException if the task fails; its message becomes part of the reported problem
+         */
         void run() throws PostgresException;
     }
 

@@ -50,7 +50,12 @@ public final class SettingOverrides {
         this.data = data;
     }
 
-    /** Returns the names of the overridden settings. Values are left out, because they can contain passwords. */
+    /**
+     * Returns the names of the overridden settings. Values are left out, because they can contain passwords.
+     *
+     * @throws PostgresException if {@code postgresql.auto.conf} or the file with the managed settings exists but cannot
+     *     be read
+     */
     public List<String> find() throws PostgresException {
         try {
             Set<String> managed = managedNames();
@@ -64,7 +69,11 @@ public final class SettingOverrides {
         }
     }
 
-    /** Removes the entries for these settings. A running server needs a reload afterward. */
+    /**
+     * Removes the entries for these settings. A running server needs a reload afterward.
+     *
+     * @throws PostgresException if {@code postgresql.auto.conf} is missing, or cannot be read or replaced
+     */
     public void remove(List<String> names) throws PostgresException {
         Path file = data.path().resolve(FILE);
         try {
@@ -78,7 +87,11 @@ public final class SettingOverrides {
         }
     }
 
-    /** Removes what an earlier recovery, or the tool that restored the files, has set. The file must exist. */
+    /**
+     * Removes what an earlier recovery, or the tool that restored the files, has set. The file must exist.
+     *
+     * @throws PostgresException if {@code postgresql.auto.conf} is missing, or cannot be read or replaced
+     */
     public void removeRecoverySettings() throws PostgresException {
         List<String> names = new ArrayList<>(RECOVERY_TARGETS);
         names.addAll(

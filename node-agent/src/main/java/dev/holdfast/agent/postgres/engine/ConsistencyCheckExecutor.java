@@ -51,7 +51,12 @@ public final class ConsistencyCheckExecutor {
         }
     }
 
-    /** Runs the check and returns its single row as text. */
+    /**
+     * Runs the check and returns its single row as text.
+     *
+     * @throws PostgresException if the connection or the query fails or times out, or the result is not exactly one row
+     *     of at most 1,000 characters
+     */
     public static String execute(PostgresClient client, ConsistencyCheck check, Duration timeout)
             throws PostgresException {
         try (Connection connection = client.connect(check.database(), timeout.plus(SOCKET_TIMEOUT_MARGIN))) {

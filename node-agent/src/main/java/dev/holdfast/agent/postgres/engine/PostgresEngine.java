@@ -116,7 +116,12 @@ public final class PostgresEngine {
         this.checks = new ConsistencyCheckExecutor(local);
     }
 
-    /** Creates the engine. Calls {@code onChange} on any thread when the server exits or becomes a primary. */
+    /**
+     * Creates the engine. Calls {@code onChange} on any thread when the server exits or becomes a primary.
+     *
+     * @throws PostgresException if no directory with binaries is configured, and none is found in the standard
+     *     locations
+     */
     public static PostgresEngine of(EngineSettings settings, Poller poller, InstantSource clock, Runnable onChange)
             throws PostgresException {
         Path directory = settings.binDir()
@@ -128,7 +133,14 @@ public final class PostgresEngine {
         return new PostgresEngine(settings, binaries, poller, clock, onChange);
     }
 
-    /** Initializes a new database cluster, and runs it as a primary without synchronous standbys. */
+    /**
+     * Initializes a new database cluster, and runs it as a primary without synchronous standbys.
+     *
+     * @throws PostgresException if the node may already have a database that it cannot read, the version is
+     *     unsupported, {@code initdb} fails, or the server does not start. The data directory is created only after
+     *     {@code initdb} has succeeded
+     * @throws InterruptedException if interrupted while {@code initdb} runs or the server starts
+     */
     public ActionResult create(Map<String, String> parameters) throws PostgresException, InterruptedException {
         if (!hasData()) {
             Optional<String> doubt = swap.doubtAboutAbsence();
@@ -144,7 +156,13 @@ public final class PostgresEngine {
         return ActionResult.of("initialized a new database cluster");
     }
 
-    /** Replaces the data with a staged restore, and runs it as a primary with this quorum. The old data is retained. */
+    /**
+     * Replaces the data with a staged restore, and runs it as a primary with this quorum. The old data is retained.
+     *
+     * @throws PostgresException if {@link StagedRestore#install} fails, or the restored server does not start. The old
+     *     data is retained in either case
+     * @throws InterruptedException if interrupted while WAL is moved or the server starts
+     */
     public ActionResult installRestore(UUID job, Map<String, String> parameters, SyncQuorum quorum)
             throws PostgresException, InterruptedException {
         Optional<Path> retained = stagedRestore.install(job, clock.instant());
@@ -182,65 +200,123 @@ public final class PostgresEngine {
      * Stops streaming persistently, and returns when the end of the server's WAL is known.
      *
      * @param quorum the quorum that commits wait for if the server is promoted
+     * @throws PostgresException if the node is not a standby, or the end of its WAL cannot be established; see
+     *     {@link StandbySetup#detach}
+     * @throws InterruptedException if interrupted during a wait; the WAL receiver may still be running
      */
     public ActionResult detachStandby(SyncQuorum quorum) throws PostgresException, InterruptedException {
         standbySetup.detach(quorum);
         return ActionResult.of("detached from its upstream");
     }
 
-    /** Returns whether the server is a standby without an upstream, and remains one after a restart. */
+    /**
+     * Returns whether the server is a standby without an upstream, and remains one after a restart.
+     *
+     * @throws PostgresException if the running server cannot be queried, or its managed settings cannot be read
+     */
     public boolean isDetached() throws PostgresException {
         return local.isRunning() && standbySetup.isDetached(observe());
     }
 
-    /** Like {@link #isDetached()}, for an existing observation. */
+    /**
+     * Like {@link #isDetached()}, for an existing observation.
+     *
+     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
+     */
     public boolean isDetached(ServerObservation observed) throws PostgresException {
         return standbySetup.isDetached(observed);
     }
 
-    /** Prepares a standby, which keeps streaming, for promotion with this quorum. */
+    /**
+     * Prepares a standby, which keeps streaming, for promotion with this quorum.
+     *
+     * @throws PostgresException if the server cannot be queried or is a primary, or the settings do not take effect
+     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
+     */
     public ActionResult preparePromotion(SyncQuorum quorum, Endpoint upstream)
             throws PostgresException, InterruptedException {
         return promoter.prepare(quorum, upstream);
     }
 
+    /**
+     * Returns whether the server runs as a standby that has loaded this quorum.
+     *
+     * @throws PostgresException if the server is running but cannot be queried
+     */
     public boolean isPrepared(SyncQuorum quorum) throws PostgresException {
         return local.isRunning() && Promoter.isPrepared(quorum, observe());
     }
 
-    /** Promotes a detached or prepared standby. The quorum applies from its first commit. */
+    /**
+     * Promotes a detached or prepared standby. The quorum applies from its first commit.
+     *
+     * @throws PostgresException if the promotion is refused, fails or times out; see {@link Promoter#promote}. A
+     *     requested promotion may still complete
+     * @throws InterruptedException if interrupted during a wait; a requested promotion may still complete
+     */
     public ActionResult promote(SyncQuorum quorum) throws PostgresException, InterruptedException {
         standbyStarter.forgetComparison();
         return promoter.promote(quorum);
     }
 
-    /** Cancels a requested promotion that may still complete. */
+    /**
+     * Cancels a requested promotion that may still complete.
+     *
+     * @throws PostgresException if the running server does not accept queries in time, or cannot be stopped. The
+     *     promotion may still complete then
+     * @throws InterruptedException if interrupted before the server has stopped; the promotion may still complete
+     */
     public void cancelPromotion() throws PostgresException, InterruptedException {
         promoter.cancelPromotion();
     }
 
-    /** Makes the server a streaming standby of the upstream, with the least invasive method. */
+    /**
+     * Makes the server a streaming standby of the upstream, with the least invasive method.
+     *
+     * @throws PostgresException if the upstream is unsuitable, this node is ahead of it, or no method makes the standby
+     *     stream; see {@link StandbySetup#follow}
+     * @throws InterruptedException if interrupted during a wait or a copy. If that was a rewind in place, the next call
+     *     clones the node
+     */
     public ActionResult follow(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
         return standbySetup.follow(upstream, token);
     }
 
-    /** Returns whether the server streams from the upstream, and continues to after a restart. */
+    /**
+     * Returns whether the server streams from the upstream, and continues to after a restart.
+     *
+     * @throws PostgresException if the running server cannot be queried, or its managed settings cannot be read
+     */
     public boolean isFollowing(Endpoint upstream) throws PostgresException {
         return local.isRunning() && standbySetup.isFollowing(upstream, observe());
     }
 
-    /** Clones the upstream and streams from it. The old data is retained next to the data directory. */
+    /**
+     * Clones the upstream and streams from it. The old data is retained next to the data directory.
+     *
+     * @throws PostgresException if the upstream cannot be cloned, or the copy does not stream; see
+     *     {@link StandbySetup#reinitialize}
+     * @throws InterruptedException if interrupted during a wait or the copy; a standby may be left without an upstream
+     */
     public ActionResult reinitialize(Endpoint upstream, FencingToken token)
             throws PostgresException, InterruptedException {
         return standbySetup.reinitialize(upstream, token);
     }
 
-    /** Returns the most recent measurements of diverged WAL that was replaced on this node, oldest first. */
+    /**
+     * Returns the most recent measurements of diverged WAL that was replaced on this node, oldest first.
+     *
+     * @throws PostgresException if their file exists but cannot be read or parsed
+     */
     public List<DivergedWal> divergedWal() throws PostgresException {
         return divergedWal.recentDivergences();
     }
 
-    /** Returns the fencing token of the command that cloned the current data, or empty for original data. */
+    /**
+     * Returns the fencing token of the command that cloned the current data, or empty for original data.
+     *
+     * @throws PostgresException if the file that holds the token is unreadable or malformed
+     */
     public Optional<FencingToken> clonedBy() throws PostgresException {
         return local.clonedBy();
     }
@@ -249,24 +325,46 @@ public final class PostgresEngine {
      * Stops a primary for a switchover, like {@link #fence}. It keeps serving for as long as its checkpoint takes.
      *
      * @param lease the remaining lease; empty if the server needs none
+     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
+     *     or if its processes cannot be signaled or killed
+     * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
+     *     the shutdown, which then continues
      */
     public ActionResult stepDown(Optional<Duration> lease) throws PostgresException, InterruptedException {
         shutdown.stepDown(lease);
         return ActionResult.of("stopped");
     }
 
-    /** Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it. */
+    /**
+     * Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it.
+     *
+     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
+     *     or if its processes cannot be signaled or killed
+     * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
+     *     the shutdown, which then continues
+     */
     public ActionResult fence(boolean fast) throws PostgresException, InterruptedException {
         shutdown.fence(fast);
         return ActionResult.of("stopped");
     }
 
-    /** Kills the server promptly, regardless of any running action. Safe at any time. */
+    /**
+     * Kills the server promptly, regardless of any running action. Safe at any time.
+     *
+     * @throws PostgresException if {@code SIGQUIT} cannot be sent to the postmaster; no process is killed then
+     * @throws InterruptedException if interrupted after {@code SIGQUIT} was sent, but before the remaining processes
+     *     were killed
+     */
     public void kill() throws PostgresException, InterruptedException {
         local.kill();
     }
 
-    /** Shuts the server down cleanly, without changing its role. */
+    /**
+     * Shuts the server down cleanly, without changing its role.
+     *
+     * @throws PostgresException if the postmaster cannot be signaled, or a process remains even after it was killed
+     * @throws InterruptedException if interrupted during a wait; a shutdown that has begun continues
+     */
     public void shutDown() throws PostgresException, InterruptedException {
         local.stop();
     }
@@ -274,6 +372,11 @@ public final class PostgresEngine {
     /**
      * Shuts the server down cleanly for a restart, unless it was already restarted for this ID. If it is started
      * externally in the meantime, it starts as a standby.
+     *
+     * @throws PostgresException if the restart cannot be recorded or {@code standby.signal} cannot be written, in which
+     *     case the server is not stopped, or if its processes cannot be signaled or killed
+     * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
+     *     the shutdown, which then continues
      */
     public void stopForRestart(String id) throws PostgresException, InterruptedException {
         if (lastRestartId().filter(id::equals).isPresent()) {
@@ -283,33 +386,65 @@ public final class PostgresEngine {
         shutdown.stopForRestart();
     }
 
-    /** Returns the ID of the last restart, if the running server was started after that restart began. */
+    /**
+     * Returns the ID of the last restart, if the running server was started after that restart began.
+     *
+     * @throws PostgresException if the record of the last restart or {@code postmaster.pid} exists but cannot be read
+     */
     public Optional<String> lastRestartId() throws PostgresException {
         return restarts.lastCompletedId(local.isRunning());
     }
 
-    /** Applies the parameters, given a standby's upstream. On failure, the configuration is unchanged. */
+    /**
+     * Applies the parameters, given a standby's upstream.
+     *
+     * @throws PostgresException if PostgreSQL rejects them or they lock clients out, in which case the previous ones
+     *     are restored. Also if the server or a file is inaccessible, which can leave the change incomplete until it is
+     *     repeated
+     * @throws InterruptedException if interrupted during the validation or a reload; the change may be incomplete until
+     *     it is repeated
+     */
     public ActionResult applyParameters(Map<String, String> parameters, Optional<Endpoint> upstream)
             throws PostgresException, InterruptedException {
         return parameterApplier.configure(parameters, upstream);
     }
 
+    /**
+     * Returns whether these are the desired parameters, and their change is complete. A restart may be pending.
+     *
+     * @throws PostgresException if {@code parameters.json} exists but cannot be read or parsed
+     */
     public boolean isConfigured(Map<String, String> parameters) throws PostgresException {
         return parameterApplier.isConfigured(parameters);
     }
 
-    /** Returns the status of the declared parameters. The observation is empty if the server does not respond. */
+    /**
+     * Returns the status of the declared parameters. The observation is empty if the server does not respond.
+     *
+     * @throws PostgresException if {@code parameters.json} cannot be read, or the observed server cannot be queried
+     */
     public NodeParameters parameterStatus(Optional<ServerObservation> observed) throws PostgresException {
         return parameterApplier.parameterStatus(observed);
     }
 
-    /** Drops the replication slots of former standbys, and disconnects any client that uses them. */
+    /**
+     * Drops the replication slots of former standbys, and disconnects any client that uses them.
+     *
+     * @throws PostgresException if the server is a standby or cannot be queried, or a slot is still in use after the
+     *     call timeout. Other slots may have been dropped
+     * @throws InterruptedException if interrupted while waiting for a slot to be released; other slots may have been
+     *     dropped
+     */
     public ActionResult dropSlots(Set<String> names) throws PostgresException, InterruptedException {
         promoter.dropSlots(names);
         return ActionResult.of("dropped: " + String.join(", ", new TreeSet<>(names)));
     }
 
-    /** Returns whether no server process is running, and the next start is as a standby without an upstream. */
+    /**
+     * Returns whether no server process is running, and the next start is as a standby without an upstream.
+     *
+     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
+     */
     public boolean isFenced() throws PostgresException {
         return !local.hasProcesses()
                 && (!hasData()
@@ -317,7 +452,13 @@ public final class PostgresEngine {
                                 && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()))));
     }
 
-    /** Starts the server as a standby. It connects to the upstream, if any, once their WAL has been compared. */
+    /**
+     * Starts the server as a standby. It connects to the upstream, if any, once their WAL has been compared.
+     *
+     * @throws PostgresException if the node is not a standby, the settings cannot be applied, or the server does not
+     *     start. An upstream that is unreachable or lacks WAL is not an error
+     * @throws InterruptedException if interrupted during a wait; a server that was started keeps running
+     */
     public ActionResult resumeStandby(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
         local.finishStopping();
         local.requireStandby();
@@ -325,12 +466,22 @@ public final class PostgresEngine {
         return ActionResult.of("running as a standby");
     }
 
-    /** Connects a running standby to the upstream, if that is a reachable primary with all of the standby's WAL. */
+    /**
+     * Connects a running standby to the upstream, if that is a reachable primary with all of the standby's WAL.
+     *
+     * @throws PostgresException if the settings cannot be written or the server cannot be signaled. An upstream that is
+     *     unreachable or lacks WAL is not an error
+     * @throws InterruptedException never at present; see {@link LocalServer#applyBySignal}
+     */
     public void connectStandby(Endpoint upstream) throws PostgresException, InterruptedException {
         standbyStarter.connect(upstream);
     }
 
-    /** Returns whether the server is a standby without an upstream. The observation is empty if it does not respond. */
+    /**
+     * Returns whether the server is a standby without an upstream. The observation is empty if it does not respond.
+     *
+     * @throws PostgresException if there is no observation, and the managed settings cannot be computed or read
+     */
     public boolean lacksUpstream(Optional<ServerObservation> observed) throws PostgresException {
         return observed.isPresent()
                 ? observed.get().inRecovery()
@@ -341,14 +492,21 @@ public final class PostgresEngine {
     /**
      * Starts a primary again, and accepts clients when its synchronous standbys have all of its WAL.
      *
-     * @throws PostgresException also if the server is stopped and its WAL ends before {@code minimumPosition}
+     * @throws PostgresException if the server is stopped and its WAL ends before {@code minimumPosition}, or it cannot
+     *     be opened to clients as a primary; see {@link Promoter#resume}
+     * @throws InterruptedException if interrupted during a wait; the server may be running with clients blocked
      */
     public ActionResult resumePrimary(Optional<SyncQuorum> quorum, Optional<WalPosition> minimumPosition)
             throws PostgresException, InterruptedException {
         return promoter.resume(quorum, minimumPosition);
     }
 
-    /** Writes and flushes a small file beside the data and the WAL. Blocks for as long as storage does. Safe at any time. */
+    /**
+     * Writes and flushes a small file beside the data and the WAL. Blocks for as long as storage does. Safe at any
+     * time.
+     *
+     * @throws IOException if the server is running, and an existing probe file cannot be written or flushed
+     */
     public void probeStorage() throws IOException {
         // A stopped server's directory may be in the middle of a copy or rewind.
         if (local.isRunning()) {
@@ -371,12 +529,22 @@ public final class PostgresEngine {
         return local.driftLog().recentDrifts();
     }
 
-    /** Returns whether {@code postgresql.auto.conf} overrides a setting that failover depends on. */
+    /**
+     * Returns whether {@code postgresql.auto.conf} overrides a setting that failover depends on.
+     *
+     * @throws PostgresException if {@code postgresql.auto.conf} or the file with the managed settings exists but cannot
+     *     be read
+     */
     public boolean hasSettingOverrides() throws PostgresException {
         return !new SettingOverrides(local.dataDirectory()).find().isEmpty();
     }
 
-    /** Removes those overrides and reloads the running server. */
+    /**
+     * Removes those overrides and reloads the running server.
+     *
+     * @throws PostgresException if {@code postgresql.auto.conf} cannot be read or replaced, or the server cannot be
+     *     told to reload. In the last case, it keeps the overriding values until its next reload
+     */
     public void removeSettingOverrides() throws PostgresException {
         local.removeOverrides(local.dataDirectory());
         local.queryValue("SELECT pg_reload_conf()");
@@ -392,7 +560,11 @@ public final class PostgresEngine {
         local.activity().reset();
     }
 
-    /** Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}. */
+    /**
+     * Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}.
+     *
+     * @throws PostgresException if the server cannot be queried. Findings are reported as drift or problems instead
+     */
     public void auditServer() throws PostgresException {
         prerequisites.check();
         audit.checkFsync();
@@ -407,22 +579,38 @@ public final class PostgresEngine {
     /**
      * Checks a primary for weakened commit settings and foreign WAL receivers. Call it from one thread; it may run
      * concurrently with any action.
+     *
+     * @throws PostgresException if the server cannot be queried. Findings are reported as drift instead
      */
     public void auditDurability(SyncQuorum quorum) throws PostgresException {
         audit.run(quorum);
     }
 
-    /** Returns whether the files on disk configure a primary with this quorum, as after a restart or reload. */
+    /**
+     * Returns whether the files on disk configure a primary with this quorum, as after a restart or reload.
+     *
+     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
+     */
     public boolean isConfiguredAsPrimary(Optional<SyncQuorum> quorum) throws PostgresException {
         return promoter.isConfiguredAsPrimary(quorum);
     }
 
-    /** Applies the quorum, and returns when no commit can be acknowledged by fewer standbys. */
+    /**
+     * Applies the quorum, and returns when no commit can be acknowledged by fewer standbys.
+     *
+     * @throws PostgresException if the server is a standby, or the quorum is not observed to take effect; see
+     *     {@link Promoter#applyQuorum}. An intermediate setting may block commits until a call succeeds
+     * @throws InterruptedException if interrupted during the change, which can also leave an intermediate setting
+     */
     public ActionResult applyQuorum(SyncQuorum quorum) throws PostgresException, InterruptedException {
         return promoter.applyQuorum(quorum);
     }
 
-    /** Returns whether all commits are known to wait for this quorum. */
+    /**
+     * Returns whether all commits are known to wait for this quorum.
+     *
+     * @throws PostgresException if the server is running but cannot be queried
+     */
     public boolean isQuorumInEffect(SyncQuorum quorum) throws PostgresException {
         return local.isRunning()
                 && quorumApplier
@@ -438,17 +626,32 @@ public final class PostgresEngine {
                 .map(effective -> new AgentReport.Sender(effective.quorum(), effective.since(), flushed));
     }
 
-    /** Writes a row with this fencing token, waits for the synchronous standbys, and reads the row back. */
+    /**
+     * Writes a row with this fencing token, waits for the synchronous standbys, and reads the row back.
+     *
+     * @throws PostgresException if the write fails, is not acknowledged within 5 seconds, or cannot be read back. The
+     *     row may have been committed locally
+     */
     public ActionResult verifyWrite(FencingToken token) throws PostgresException {
         WriteVerifier.verify(local.sqlClient(), settings.timeouts().call(), token);
         return ActionResult.of("the test write was acknowledged and read back");
     }
 
+    /**
+     * Returns whether the row that {@link #verifyWrite} writes for this fencing token exists.
+     *
+     * @throws PostgresException if the server cannot be queried, or no test write has created the table yet
+     */
     public boolean hasLedgerRow(FencingToken token) throws PostgresException {
         return local.withConnection(connection -> WriteVerifier.rowExists(connection, token));
     }
 
-    /** Runs a consistency check. Changes nothing, and may run concurrently with any action. */
+    /**
+     * Runs a consistency check. Changes nothing, and may run concurrently with any action.
+     *
+     * @throws InterruptedException if interrupted while waiting for a standby to replay WAL. Any failure of the check
+     *     is returned instead
+     */
     public CheckResponse check(CheckRequest request) throws InterruptedException {
         try {
             if (request.after().isPresent()) {
@@ -465,7 +668,12 @@ public final class PostgresEngine {
         }
     }
 
-    /** Reloads the configuration files. Changes no file, and may run concurrently with any action. */
+    /**
+     * Reloads the configuration files. Changes no file, and may run concurrently with any action.
+     *
+     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then. Any
+     *     failure of the reload is returned instead
+     */
     public ReloadResponse reload() throws InterruptedException {
         try {
             return parameterApplier.reload();
@@ -474,32 +682,63 @@ public final class PostgresEngine {
         }
     }
 
-    /** Rejects new clients and terminates sessions. Commits that wait for a standby are never acknowledged. */
+    /**
+     * Rejects new clients and terminates sessions. Commits that wait for a standby are never acknowledged.
+     *
+     * @throws PostgresException if the settings cannot be applied or the server cannot be queried. Sessions may remain
+     *     then
+     * @throws InterruptedException if interrupted while waiting for the reload, before any session is terminated
+     */
     public void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
         promoter.blockClients(quorum);
     }
 
+    /**
+     * Accepts new clients again after {@link #blockClients}.
+     *
+     * @throws PostgresException if the settings cannot be written, or do not take effect
+     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
+     */
     public void unblockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
         promoter.unblockClients(quorum);
     }
 
+    /**
+     * Returns whether {@code pg_hba.conf} rejects all connections except those of the agents.
+     *
+     * @throws PostgresException if there is a data directory, and the file is missing or unreadable
+     */
     public boolean areClientsBlocked() throws PostgresException {
         return hasData() && local.dataDirectory().areClientsBlocked();
     }
 
-    /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
+    /**
+     * Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN.
+     *
+     * @throws PostgresException if the server cannot be queried, or is a standby
+     */
     public Lsn writeWalMarker() throws PostgresException {
         return local.writeWalMarker();
     }
 
-    /** Starts a stopped standby: directly, or like {@link #follow} if it may have diverged. */
+    /**
+     * Starts a stopped standby: directly, or like {@link #follow} if it may have diverged.
+     *
+     * @throws PostgresException if the role of the data cannot be determined, or {@link #resumeStandby} or
+     *     {@link #follow} fails. Without an upstream, the data of a primary is never started
+     * @throws InterruptedException if interrupted during a wait or a copy; a server that was started keeps running
+     */
     public ActionResult restoreStandby(Optional<Endpoint> upstream, FencingToken token)
             throws PostgresException, InterruptedException {
         boolean canStartDirectly = !local.unusableDataMarker().isSet() && hasData() && !local.hasPrimaryData();
         return canStartDirectly || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), token);
     }
 
-    /** Ensures that the server starts as a standby, regardless of who starts it. */
+    /**
+     * Ensures that the server starts as a standby, regardless of who starts it.
+     *
+     * @throws PostgresException if there is a data directory, and its {@code standby.signal} cannot be written
+     */
     public void markAsStandby() throws PostgresException {
         local.markAsStandby();
     }
@@ -537,21 +776,39 @@ public final class PostgresEngine {
         return local.dataDirectory().hasStandbySignal();
     }
 
-    /** Returns whether the server is running as a primary, or was one when it last ran. */
+    /**
+     * Returns whether the server is running as a primary, or was one when it last ran.
+     *
+     * @throws PostgresException if the running server cannot be queried, or the control file cannot be read
+     */
     public boolean hasPrimaryData() throws PostgresException {
         return hasData() && local.hasPrimaryData();
     }
 
-    /** Returns the system identifier, even if the server is stopped. Empty if there is no data directory. */
+    /**
+     * Returns the system identifier, even if the server is stopped. Empty if there is no data directory.
+     *
+     * @throws PostgresException if there is a data directory, and its control file is missing, unreadable or invalid
+     */
     public Optional<String> systemIdentifier() throws PostgresException {
         return hasData() ? Optional.of(local.dataDirectory().readControlFile().systemIdentifier()) : Optional.empty();
     }
 
+    /**
+     * Queries the server's role, WAL positions, standbys and slots, with the call timeout.
+     *
+     * @throws PostgresException if the server cannot be queried in time, or a standby's {@code pg_wal} cannot be listed
+     */
     public ServerObservation observe() throws PostgresException {
         return local.observe();
     }
 
-    /** Observes the server with a short timeout. Also fails if the server does not accept new connections. */
+    /**
+     * Like {@link #observe}, with a timeout of one second.
+     *
+     * @throws PostgresException if the server does not accept new connections, even if existing sessions work, or
+     *     cannot be observed in time
+     */
     public ServerObservation observeQuickly() throws PostgresException {
         ping();
         return local.observe(QUICK_TIMEOUT);
@@ -571,7 +828,11 @@ public final class PostgresEngine {
         return local.isExiting() || !local.hasProcesses();
     }
 
-    /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */
+    /**
+     * Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server.
+     *
+     * @throws PostgresException if the control file or the segment with the checkpoint cannot be read
+     */
     public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
         if (isUp() || !hasData()) {
             return Optional.empty();
@@ -585,7 +846,11 @@ public final class PostgresEngine {
                 .map(end -> new WalPosition(Math.toIntExact(control.timeline()), end));
     }
 
-    /** Returns where the timeline started: zero for the first timeline, and empty if it is unknown. */
+    /**
+     * Returns where the timeline started: zero for the first timeline, and empty if it is unknown.
+     *
+     * @throws PostgresException if the history file is unreadable or malformed
+     */
     public Optional<Lsn> forkLsn(long timeline) throws PostgresException {
         return local.walDirectory().forkLsn(timeline);
     }
@@ -593,6 +858,8 @@ public final class PostgresEngine {
     /**
      * Returns this node's {@code sync_state} on the upstream, such as {@code sync}, {@code quorum} or {@code async}.
      * Empty if it is not connected.
+     *
+     * @throws PostgresException if the upstream cannot be queried within the call timeout
      */
     public Optional<String> synchronousStateAt(Endpoint upstream) throws PostgresException {
         return local.clientFor(upstream)
@@ -607,6 +874,11 @@ public final class PostgresEngine {
         return new ServerMonitor(local, settings.timeouts().call());
     }
 
+    /**
+     * Returns the replaced data directories and the directories with saved WAL, oldest first.
+     *
+     * @throws PostgresException if the parent of the data directory cannot be listed
+     */
     public List<Path> retainedDirectories() throws PostgresException {
         return swap.retainedDirectories();
     }
@@ -615,6 +887,9 @@ public final class PostgresEngine {
      * Deletes replaced data directories that exceed the retention time or the number of copies, oldest first. Deletes
      * nothing until the current data has proven usable, and no directory until {@link #archiveLeftoverWal} has
      * archived its WAL. Blocks until the files are deleted.
+     *
+     * @throws PostgresException if the directories cannot be listed, the running server cannot be queried, or a
+     *     directory cannot be deleted. The next call completes a partial deletion
      */
     public void deleteReplaced(Duration retention, int copies) throws PostgresException {
         swap.finishDeleting();
@@ -637,6 +912,12 @@ public final class PostgresEngine {
     /**
      * Archives WAL that a former primary had completed but not archived, whether that was this node or its predecessor.
      * Call it from one thread; it blocks for as long as the archive does.
+     *
+     * @throws PostgresException if the server or the files that the pass needs are inaccessible; see
+     *     {@link LeftoverWalArchiver#archiveLeftovers}. Files that the archive rejects are reported by
+     *     {@link #archivingError} instead
+     * @throws InterruptedException if interrupted while a file is copied, archived or fetched; the next call repeats
+     *     that file
      */
     public void archiveLeftoverWal() throws PostgresException, InterruptedException {
         walArchiver.archiveLeftovers();
@@ -647,7 +928,11 @@ public final class PostgresEngine {
         return walArchiver.lastError();
     }
 
-    /** Rotates the server log, so that it does not grow without limit. */
+    /**
+     * Rotates the server log, so that it does not grow without limit.
+     *
+     * @throws PostgresException if the log cannot be truncated, or its end cannot be saved
+     */
     public void rotateLog() throws PostgresException {
         new ServerLog(settings.logFile()).rotate();
     }

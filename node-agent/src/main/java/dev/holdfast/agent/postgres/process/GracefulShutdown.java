@@ -42,6 +42,10 @@ public final class GracefulShutdown {
      * Stops a primary for a switchover. It keeps serving for as long as its checkpoint takes.
      *
      * @param lease the remaining lease, if the server has one; in that case the standbys may lack acknowledged commits
+     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
+     *     or if its processes cannot be signaled or killed
+     * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
+     *     the shutdown, which then continues
      */
     public void stepDown(Optional<Duration> lease) throws PostgresException, InterruptedException {
         if (local.isRunning()) {
@@ -58,7 +62,14 @@ public final class GracefulShutdown {
         return limit.filter(shorter -> shorter.compareTo(timeout) < 0).orElse(timeout);
     }
 
-    /** Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it. */
+    /**
+     * Stops the server and its sessions. It next starts as a standby without an upstream, whoever starts it.
+     *
+     * @throws PostgresException if the standby's settings cannot be written, in which case the server is not stopped,
+     *     or if its processes cannot be signaled or killed
+     * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
+     *     the shutdown, which then continues
+     */
     public void fence(boolean fast) throws PostgresException, InterruptedException {
         if (fast && local.isRunning()) {
             prepareShutdown(local.timeouts().stop(), Duration.ZERO);
@@ -66,7 +77,14 @@ public final class GracefulShutdown {
         stopAndDemote(fast ? ShutdownMode.FAST : ShutdownMode.IMMEDIATE);
     }
 
-    /** Stops the server for a restart. If it is started externally in the meantime, it starts as a standby. */
+    /**
+     * Stops the server for a restart. If it is started externally in the meantime, it starts as a standby.
+     *
+     * @throws PostgresException if {@code standby.signal} cannot be written, in which case the server is not stopped,
+     *     or if its processes cannot be signaled or killed
+     * @throws InterruptedException if interrupted during the preparation, which leaves the server running, or during
+     *     the shutdown, which then continues
+     */
     public void stopForRestart() throws PostgresException, InterruptedException {
         if (local.isRunning()) {
             prepareShutdown(local.timeouts().stop(), Duration.ZERO);

@@ -69,6 +69,11 @@ public final class IsolatedServer implements AutoCloseable {
     /** Watches a server that is starting. */
     @FunctionalInterface
     public interface Monitor {
+        /**
+         * Inspects the server's progress once.
+         *
+         * @throws PostgresException to abort the wait for the server
+         */
         void check() throws PostgresException;
     }
 
@@ -80,7 +85,13 @@ public final class IsolatedServer implements AutoCloseable {
         return directory.resolve("data");
     }
 
-    /** Kills any server on this directory, including one that an earlier agent process started, and deletes it. */
+    /**
+     * Kills any server on this directory, including one that an earlier agent process started, and deletes it.
+     *
+     * @throws PostgresException if a process cannot be killed, in which case no file is deleted, or if a file cannot be
+     *     deleted
+     * @throws InterruptedException if interrupted while waiting for the processes to exit; no file is deleted
+     */
     public void discard() throws PostgresException, InterruptedException {
         kill();
         try {
@@ -90,7 +101,14 @@ public final class IsolatedServer implements AutoCloseable {
         }
     }
 
-    /** Kills any server on this directory, and waits until all its processes have exited. The files are kept. */
+    /**
+     * Kills any server on this directory, and waits until all its processes have exited. The files are kept.
+     *
+     * @throws PostgresException if the postmaster cannot be signaled, or a process remains 10 seconds after it was
+     *     killed
+     * @throws InterruptedException if interrupted while waiting for the processes to exit, which have been killed by
+     *     then
+     */
     public void kill() throws PostgresException, InterruptedException {
         close();
         if (!poller.pollUntil(KILL_TIMEOUT, () -> PostgresProcesses.list(data()).isEmpty())) {
@@ -98,7 +116,12 @@ public final class IsolatedServer implements AutoCloseable {
         }
     }
 
-    /** Writes the configuration. The copy's {@code postgresql.auto.conf} must have been moved away. */
+    /**
+     * Writes the configuration. The copy's {@code postgresql.auto.conf} must have been moved away.
+     *
+     * @throws IOException if a configuration file cannot be written
+     * @throws PostgresException if the copy's {@code PG_VERSION} cannot be read
+     */
     public void configure(Map<String, String> parameters) throws IOException, PostgresException {
         StringBuilder content = new StringBuilder(ISOLATION);
         Map<String, String> all = new TreeMap<>(parameters);
@@ -123,6 +146,9 @@ public final class IsolatedServer implements AutoCloseable {
      *
      * @param monitor called during the wait; it may throw to abort it
      * @return a client with the agent's credentials
+     * @throws PostgresException if there is no free port, the server cannot be started or exits, or the monitor aborts
+     *     the wait. In the last case, the server runs until {@link #close}
+     * @throws InterruptedException if interrupted during the wait; the server runs until {@link #close}
      */
     public PostgresClient start(Monitor monitor) throws PostgresException, InterruptedException {
         int port;
@@ -134,7 +160,13 @@ public final class IsolatedServer implements AutoCloseable {
         return start(port, monitor);
     }
 
-    /** Like {@link #start(Monitor)}, on the given port. A hot standby is ready once it accepts connections. */
+    /**
+     * Like {@link #start(Monitor)}, on the given port. A hot standby is ready once it accepts connections.
+     *
+     * @throws PostgresException if the server cannot be started or exits, as when the port is in use, or the monitor
+     *     aborts the wait. In the last case, the server runs until {@link #close}
+     * @throws InterruptedException if interrupted during the wait; the server runs until {@link #close}
+     */
     public PostgresClient start(int port, Monitor monitor) throws PostgresException, InterruptedException {
         Process started;
         try {
@@ -161,12 +193,21 @@ public final class IsolatedServer implements AutoCloseable {
         throw new PostgresException(new ServerLog(logFile()).tail(LOG_LINES));
     }
 
-    /** Returns whether the server that this object started has exited within the timeout. */
+    /**
+     * Returns whether the server that this object started has exited within the timeout.
+     *
+     * @throws InterruptedException if interrupted during the wait, which does not affect the server
+     */
     public boolean awaitExit(Duration timeout) throws InterruptedException {
         return process.orElseThrow().waitFor(timeout);
     }
 
-    /** Shuts the server down cleanly. It must have no sessions. */
+    /**
+     * Shuts the server down cleanly. It must have no sessions.
+     *
+     * @throws PostgresException if the server exits with a code other than 0; the message has the end of its log
+     * @throws InterruptedException if interrupted while waiting for the exit; the shutdown continues
+     */
     public void stop() throws PostgresException, InterruptedException {
         Process running = process.orElseThrow();
         running.destroy();
@@ -179,6 +220,10 @@ public final class IsolatedServer implements AutoCloseable {
      * Gives the stopped copy this agent's superuser and password, because the backup may predate them.
      *
      * @param disableSubscriptions for a copy of another cluster, which would take over that cluster's publisher slots
+     * @throws IOException if the script cannot be written or deleted, or the single-user server cannot be started
+     * @throws PostgresException if that server fails, or cannot alter the role or the subscriptions
+     * @throws InterruptedException if interrupted while that server runs, which it does until it finishes or
+     *     {@link #close} is called
      */
     public void adopt(boolean disableSubscriptions) throws IOException, PostgresException, InterruptedException {
         String role = quotedRole();
@@ -200,7 +245,10 @@ public final class IsolatedServer implements AutoCloseable {
      * Runs statements, one per line, on the stopped copy as its bootstrap superuser.
      *
      * @param purpose a phrase for the error, such as {@code "list the databases"}
+     * @throws IOException if the script cannot be written or deleted, or the single-user server cannot be started
      * @throws PostgresException if the server fails, or a statement does after {@code SET exit_on_error = on}
+     * @throws InterruptedException if interrupted while the server runs, which it does until it finishes or
+     *     {@link #close} is called
      */
     public void runSingleUser(String purpose, String statements)
             throws IOException, PostgresException, InterruptedException {
@@ -223,7 +271,11 @@ public final class IsolatedServer implements AutoCloseable {
         }
     }
 
-    /** Kills the server if it is running. The files are kept. */
+    /**
+     * Kills the server if it is running. The files are kept.
+     *
+     * @throws PostgresException if the postmaster cannot be signaled; no process is killed then
+     */
     @Override
     public void close() throws PostgresException {
         Optional<ProcessHandle> postmaster = process.map(Process::toHandle)

@@ -133,12 +133,20 @@ public final class LocalServer {
         return client;
     }
 
-    /** Runs {@link PostgresClient#queryValue} on this server, with the call timeout. */
+    /**
+     * Runs {@link PostgresClient#queryValue} on this server, with the call timeout.
+     *
+     * @throws PostgresException if the server cannot be reached, or the query fails or times out
+     */
     public Optional<String> queryValue(String sql, Object... parameters) throws PostgresException {
         return client.queryValue(timeouts().call(), sql, parameters);
     }
 
-    /** Runs the callback on a connection to this server, with the call timeout. */
+    /**
+     * Runs the callback on a connection to this server, with the call timeout.
+     *
+     * @throws PostgresException if the server cannot be reached, or the callback throws an {@link SQLException}
+     */
     public <T> T withConnection(PostgresClient.ConnectionCallback<T> callback) throws PostgresException {
         return client.withConnection(timeouts().call(), callback);
     }
@@ -173,14 +181,33 @@ public final class LocalServer {
     /** Work that is repeated while a server does not accept queries yet. */
     @FunctionalInterface
     public interface StartupTask {
+        /**
+         * Performs the work once, after a query has failed.
+         *
+         * @throws PostgresException to end the wait for the server with a failure
+         * @throws InterruptedException if the work blocks and is interrupted
+         */
         void run() throws PostgresException, InterruptedException;
     }
 
+    /**
+     * Starts the server unless it is running, and waits until it accepts queries.
+     *
+     * @throws PostgresException if the server must not be started or does not start; see {@link #start(StartupTask)}
+     * @throws InterruptedException if interrupted during the wait; a server that was started keeps running
+     */
     public void start() throws PostgresException, InterruptedException {
         start(() -> {});
     }
 
-    /** Starts the server, and repeats the task until it accepts queries. */
+    /**
+     * Starts the server, and repeats the task until it accepts queries.
+     *
+     * @throws PostgresException if the data is marked as unusable or belongs to another major version, the server exits
+     *     even with its last known good parameters, the task fails, or the start timeout expires. In the last two
+     *     cases, the server keeps running
+     * @throws InterruptedException if interrupted during the wait; a server that was started keeps running
+     */
     public void start(StartupTask whileStarting) throws PostgresException, InterruptedException {
         if (unusableData.isSet()) {
             throw new PostgresException(
@@ -267,13 +294,23 @@ public final class LocalServer {
         return parameters;
     }
 
-    /** Waits for the archiver, and performs a fast shutdown. */
+    /**
+     * Waits for the archiver, and performs a fast shutdown.
+     *
+     * @throws PostgresException if the postmaster cannot be signaled, or a process remains even after it was killed
+     * @throws InterruptedException if interrupted during a wait; a shutdown that has begun continues
+     */
     public void stop() throws PostgresException, InterruptedException {
         awaitArchiver();
         stop(Postmaster.ShutdownMode.FAST);
     }
 
-    /** Stops the server without waiting for the archiver. */
+    /**
+     * Stops the server without waiting for the archiver.
+     *
+     * @throws PostgresException if the postmaster cannot be signaled, or a process remains even after it was killed
+     * @throws InterruptedException if interrupted while waiting for the processes to exit; the shutdown continues
+     */
     public void stop(Postmaster.ShutdownMode shutdownMode) throws PostgresException, InterruptedException {
         boolean canQuery = shutdownMode != Postmaster.ShutdownMode.IMMEDIATE && isRunning() && !isStopping();
         postmaster.stop(shutdownMode, canQuery ? physicalSenders() : Optional.empty());
@@ -288,7 +325,13 @@ public final class LocalServer {
         }
     }
 
-    /** Tells the archiver to start no new file, and waits briefly for it to finish the current one. */
+    /**
+     * Tells the archiver to start no new file, and waits briefly for it to finish the current one.
+     *
+     * @throws PostgresException never at present; an archiver that is still busy after the wait is not an error
+     * @throws InterruptedException if interrupted during the wait; the server keeps running, and resumes archiving by
+     *     itself
+     */
     public void awaitArchiver() throws PostgresException, InterruptedException {
         postmaster.pauseArchiver(ARCHIVER_TIMEOUT);
     }
@@ -298,13 +341,25 @@ public final class LocalServer {
         postmaster.pauseArchiver(Duration.ZERO);
     }
 
-    /** Completes a shutdown that a canceled command or an external tool has started. */
+    /**
+     * Completes a shutdown that a canceled command or an external tool has started.
+     *
+     * @throws PostgresException if the postmaster cannot be signaled, or a process remains even after it was killed
+     * @throws InterruptedException if interrupted while waiting for the processes to exit; the shutdown continues
+     */
     public void finishStopping() throws PostgresException, InterruptedException {
         if (postmaster.isStopping()) {
             stop(Postmaster.ShutdownMode.FAST);
         }
     }
 
+    /**
+     * Kills the server promptly, as in a crash. Its processes may still be exiting when this returns.
+     *
+     * @throws PostgresException if {@code SIGQUIT} cannot be sent to the postmaster; no process is killed then
+     * @throws InterruptedException if interrupted after {@code SIGQUIT} was sent, but before the remaining processes
+     *     were killed
+     */
     public void kill() throws PostgresException, InterruptedException {
         postmaster.kill();
     }
@@ -314,15 +369,30 @@ public final class LocalServer {
         postmasterProbe.ping(timeout);
     }
 
-    /** Like {@link #ping}, but reuses a recent success. */
+    /**
+     * Like {@link #ping}, but reuses a recent success.
+     *
+     * @throws PostgresException if the postmaster refuses or closes a new connection, or does not respond within the
+     *     timeout
+     */
     public void pingCached(Duration timeout) throws PostgresException {
         postmasterProbe.pingCached(timeout);
     }
 
+    /**
+     * Queries the server's role, WAL positions, standbys and slots, with the call timeout.
+     *
+     * @throws PostgresException if the server cannot be queried in time, or a standby's {@code pg_wal} cannot be listed
+     */
     public ServerObservation observe() throws PostgresException {
         return observe(timeouts().call());
     }
 
+    /**
+     * Like {@link #observe()}, with this timeout for each query.
+     *
+     * @throws PostgresException if the server cannot be queried in time, or a standby's {@code pg_wal} cannot be listed
+     */
     public ServerObservation observe(Duration timeout) throws PostgresException {
         return withWalEnd(client.observe(timeout));
     }
@@ -344,19 +414,34 @@ public final class LocalServer {
         return observed.withTimeline(timeline).withEndKnown(endKnownForStart.equals(observed.startedAt()));
     }
 
-    /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
+    /**
+     * Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN.
+     *
+     * @throws PostgresException if the server cannot be queried, or is a standby
+     */
     public Lsn writeWalMarker() throws PostgresException {
         return queryValue("SELECT pg_logical_emit_message(false, 'holdfast', '')")
                 .map(Lsn::parse)
                 .orElseThrow(() -> new PostgresException("pg_logical_emit_message returned no LSN"));
     }
 
-    /** Waits until the server accepts queries. Fails immediately if it exits or is shutting down. */
+    /**
+     * Waits until the server accepts queries, and returns its state.
+     *
+     * @throws PostgresException as soon as the server has exited or is shutting down, or when the start timeout expires
+     * @throws InterruptedException if interrupted during the wait, which does not affect the server
+     */
     public ServerObservation awaitObservation() throws PostgresException, InterruptedException {
         return awaitObservation(() -> {});
     }
 
-    /** Like {@link #awaitObservation()}, and runs the task after each query that fails. */
+    /**
+     * Like {@link #awaitObservation()}, and runs the task after each query that fails.
+     *
+     * @throws PostgresException as soon as the server has exited or is shutting down or the task fails, or when the
+     *     start timeout expires
+     * @throws InterruptedException if interrupted during the wait, which does not affect the server
+     */
     public ServerObservation awaitObservation(StartupTask whileStarting)
             throws PostgresException, InterruptedException {
         List<PostgresException> failures = new ArrayList<>();
@@ -381,7 +466,14 @@ public final class LocalServer {
                         "Timed out waiting for PostgreSQL to accept queries", failures.getLast()));
     }
 
-    /** Writes the settings. If the server is running, waits until they are in effect for new sessions. */
+    /**
+     * Writes the settings. If the server is running, waits until they are in effect for new sessions.
+     *
+     * @throws PostgresException if the settings cannot be written, the server cannot be queried or accepts no new
+     *     connections, or an override or a configuration error keeps them from taking effect. Written files are not
+     *     reverted
+     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
+     */
     public void apply(ManagedSettings desired, boolean clientsBlocked) throws PostgresException, InterruptedException {
         if (!postmaster.isRunning()) {
             configure(desired, clientsBlocked);
@@ -409,6 +501,8 @@ public final class LocalServer {
      * Writes the settings and signals the server to load them, which needs no session. Does not wait for the reload.
      *
      * @return false if the server is not running, or cannot handle the signal yet
+     * @throws PostgresException if the settings cannot be written, or the signal cannot be sent
+     * @throws InterruptedException never at present; the signal is sent even if the thread is interrupted
      */
     public boolean applyBySignal(ManagedSettings desired, boolean clientsBlocked)
             throws PostgresException, InterruptedException {
@@ -425,7 +519,11 @@ public final class LocalServer {
         }
     }
 
-    /** Returns whether the server has reloaded since {@link PostgresClient#CONF_LOAD_TIME} returned that value. */
+    /**
+     * Returns whether the server has reloaded since {@link PostgresClient#CONF_LOAD_TIME} returned that value.
+     *
+     * @throws PostgresException if the query on the connection fails
+     */
     public static boolean hasReloadedSince(Optional<String> before, Connection connection) throws PostgresException {
         try {
             return !PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME)
@@ -435,7 +533,11 @@ public final class LocalServer {
         }
     }
 
-    /** Returns whether the settings are both on disk and in effect. */
+    /**
+     * Returns whether the settings are both on disk and in effect.
+     *
+     * @throws PostgresException if the file with the managed settings exists but cannot be read
+     */
     public boolean isApplied(ManagedSettings desired, ServerObservation observed) throws PostgresException {
         return isInEffect(desired, observed) && data.hasSettings(desired);
     }
@@ -447,10 +549,20 @@ public final class LocalServer {
                         .isEmpty();
     }
 
+    /**
+     * Writes the settings, and removes what overrides them. Does not reload the server.
+     *
+     * @throws PostgresException if a configuration file cannot be read or written; other files may already be new
+     */
     public void configure(ManagedSettings desired, boolean clientsBlocked) throws PostgresException {
         configure(data, desired, clientsBlocked);
     }
 
+    /**
+     * Like {@link #configure(ManagedSettings, boolean)}, for any directory, such as a staging copy.
+     *
+     * @throws PostgresException if a configuration file cannot be read or written; other files may already be new
+     */
     public void configure(DataDirectory directory, ManagedSettings desired, boolean clientsBlocked)
             throws PostgresException {
         lastWritten = Optional.of(new WrittenSettings(desired, clientsBlocked));
@@ -458,7 +570,11 @@ public final class LocalServer {
         removeOverrides(directory);
     }
 
-    /** Removes what overrides the agent's settings on disk, and records it as drift. Does not reload the server. */
+    /**
+     * Removes what overrides the agent's settings on disk, and records it as drift. Does not reload the server.
+     *
+     * @throws PostgresException if the configuration cannot be read, or {@code postgresql.auto.conf} cannot be replaced
+     */
     public void removeOverrides(DataDirectory directory) throws PostgresException {
         SettingOverrides overrides = new SettingOverrides(directory);
         List<String> names = overrides.find();
@@ -475,6 +591,8 @@ public final class LocalServer {
      * Returns the managed settings of a primary.
      *
      * @param synchronous the value of {@code synchronous_standby_names}; empty keeps the user's value
+     * @throws PostgresException if the declared parameters, the size of the disk or the replication slots cannot be
+     *     read
      */
     public ManagedSettings primarySettings(Optional<String> synchronous) throws PostgresException {
         Map<String, String> effective = effectiveParameters();
@@ -493,6 +611,11 @@ public final class LocalServer {
         return effective;
     }
 
+    /**
+     * Returns the managed settings of a standby, with a quorum that nothing satisfies if it becomes a primary.
+     *
+     * @throws PostgresException if the declared parameters or the size of the disk cannot be read
+     */
     public ManagedSettings standbySettings(Optional<Endpoint> upstream) throws PostgresException {
         return new ManagedSettings(
                 settings.network().listenAddresses(),
@@ -502,7 +625,12 @@ public final class LocalServer {
                 Optional.of(ManagedSettings.UNSATISFIABLE_QUORUM));
     }
 
-    /** Creates a standby's slot unless it exists, or recreates it if its WAL is lost. Tolerates concurrent calls. */
+    /**
+     * Creates a standby's slot unless it exists, or recreates it if its WAL is lost. Tolerates concurrent calls.
+     *
+     * @throws PostgresException if the target cannot be queried or refuses the slot, as when
+     *     {@code max_replication_slots} is reached
+     */
     public void createSlot(PostgresClient target, String slot) throws PostgresException {
         target.withConnection(timeouts().call(), connection -> {
             PostgresClient.queryValue(
@@ -526,14 +654,23 @@ public final class LocalServer {
         });
     }
 
-    /** Ensures that the server starts as a standby, regardless of who starts it. */
+    /**
+     * Ensures that the server starts as a standby, regardless of who starts it.
+     *
+     * @throws PostgresException if there is a data directory, and its {@code standby.signal} cannot be written
+     */
     public void markAsStandby() throws PostgresException {
         if (data.exists()) {
             data.createStandbySignal();
         }
     }
 
-    /** Rejects the data of a primary, which must not be started as a standby because it may have diverged. */
+    /**
+     * Rejects the data of a primary, which must not be started as a standby because it may have diverged.
+     *
+     * @throws PostgresException if there is no data directory, it holds the data of a primary, or its role cannot be
+     *     determined
+     */
     public void requireStandby() throws PostgresException {
         if (!data.exists()) {
             throw new PostgresException("The data directory does not exist yet");
@@ -543,6 +680,11 @@ public final class LocalServer {
         }
     }
 
+    /**
+     * Returns whether the server runs as a primary or, if it is stopping or stopped, is not known to be a standby.
+     *
+     * @throws PostgresException if the running server cannot be queried, or the control file cannot be read
+     */
     public boolean hasPrimaryData() throws PostgresException {
         boolean canQuery = postmaster.isRunning() && !postmaster.isStopping();
         return canQuery
@@ -550,6 +692,11 @@ public final class LocalServer {
                 : !data.hasStandbySignal() || !data.readControlFile().state().wasStandby();
     }
 
+    /**
+     * Checks that the data directory is absent or empty, so that a new database replaces nothing.
+     *
+     * @throws PostgresException if it has any content, or cannot be read
+     */
     public void requireNoData() throws PostgresException {
         try {
             if (!FileTree.isAbsentOrEmpty(settings.data())) {
@@ -560,7 +707,11 @@ public final class LocalServer {
         }
     }
 
-    /** Returns the fencing token of the command that cloned the current data, or empty for original data. */
+    /**
+     * Returns the fencing token of the command that cloned the current data, or empty for original data.
+     *
+     * @throws PostgresException if the file that holds the token is unreadable or malformed
+     */
     public Optional<FencingToken> clonedBy() throws PostgresException {
         return data.exists() ? data.clonedBy(settings.node()) : Optional.empty();
     }

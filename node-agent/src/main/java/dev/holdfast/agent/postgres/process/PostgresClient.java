@@ -166,7 +166,11 @@ public final class PostgresClient implements AutoCloseable {
         return new PostgresClient(address, username, password, tls, Optional.of(new PoolingDataSource<>(connections)));
     }
 
-    /** Closes the pooled connections, if any. */
+    /**
+     * Closes the pooled connections, if any.
+     *
+     * @throws PostgresException if the pool cannot be closed
+     */
     @Override
     public void close() throws PostgresException {
         if (pool.isPresent()) {
@@ -181,10 +185,19 @@ public final class PostgresClient implements AutoCloseable {
     /** An operation on a connection. */
     @FunctionalInterface
     public interface ConnectionCallback<T> {
+        /**
+         * Uses the connection, which is valid only during the call.
+         *
+         * @throws SQLException if a statement fails or times out
+         */
         T apply(Connection connection) throws SQLException;
     }
 
-    /** Runs the callback with exclusive use of a connection. */
+    /**
+     * Runs the callback with exclusive use of a connection.
+     *
+     * @throws PostgresException if no connection can be opened, or the callback throws an {@link SQLException}
+     */
     public <T> T withConnection(Duration timeout, ConnectionCallback<T> callback) throws PostgresException {
         try (Connection connection = borrowConnection(timeout)) {
             return callback.apply(connection);
@@ -193,13 +206,23 @@ public final class PostgresClient implements AutoCloseable {
         }
     }
 
-    /** Returns a connection for exclusive use until it is closed. */
+    /**
+     * Returns a connection for exclusive use until it is closed.
+     *
+     * @throws SQLException if no pooled connection is valid, and the server is unreachable or refuses a new one
+     */
     public Connection borrowConnection(Duration timeout) throws SQLException {
         Connection connection = pool.isPresent() ? pool.get().getConnection() : connect(timeout);
         connection.setNetworkTimeout(Runnable::run, Math.max(1, Math.toIntExact(timeout.toMillis()))); // 0 disables it.
         return connection;
     }
 
+    /**
+     * Runs a statement and ignores its result.
+     *
+     * @throws PostgresException if no connection can be opened, or the statement fails or times out. After a timeout,
+     *     the server may still complete it
+     */
     public void execute(Duration timeout, String sql) throws PostgresException {
         withConnection(timeout, connection -> {
             try (Statement statement = connection.createStatement()) {
@@ -208,11 +231,20 @@ public final class PostgresClient implements AutoCloseable {
         });
     }
 
-    /** Returns the first column of the first row as text, or empty if there is no row or the value is null. */
+    /**
+     * Returns the first column of the first row as text, or empty if there is no row or the value is null.
+     *
+     * @throws PostgresException if no connection can be opened, or the query fails or times out
+     */
     public Optional<String> queryValue(Duration timeout, String sql, Object... parameters) throws PostgresException {
         return withConnection(timeout, connection -> queryValue(connection, sql, parameters));
     }
 
+    /**
+     * Like {@link #queryValue(Duration, String, Object...)}, on an open connection.
+     *
+     * @throws SQLException if the query fails, or exceeds the connection's timeout
+     */
     public static Optional<String> queryValue(Connection connection, String sql, Object... parameters)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -225,7 +257,11 @@ public final class PostgresClient implements AutoCloseable {
         }
     }
 
-    /** Returns the first column of every row as text. */
+    /**
+     * Returns the first column of every row as text.
+     *
+     * @throws SQLException if the query fails, or exceeds the connection's timeout
+     */
     public static List<String> queryStrings(Connection connection, String query) throws SQLException {
         List<String> values = new ArrayList<>();
         try (PreparedStatement statement = connection.prepareStatement(query);
@@ -237,6 +273,11 @@ public final class PostgresClient implements AutoCloseable {
         return values;
     }
 
+    /**
+     * Queries the server's role, WAL positions, standbys and slots. The timeout applies to each query.
+     *
+     * @throws PostgresException if no connection can be opened, or a query fails or times out
+     */
     public ServerObservation observe(Duration timeout) throws PostgresException {
         return withConnection(timeout, PostgresClient::observe);
     }
@@ -286,7 +327,11 @@ public final class PostgresClient implements AutoCloseable {
         });
     }
 
-    /** Returns the effective values of {@link ServerParameters#HOT_STANDBY_LIMITS}, by name. */
+    /**
+     * Returns the effective values of {@link ServerParameters#HOT_STANDBY_LIMITS}, by name.
+     *
+     * @throws PostgresException if no connection can be opened, or the query fails or times out
+     */
     public Map<String, String> hotStandbyLimits(Duration timeout) throws PostgresException {
         return withConnection(timeout, connection -> {
             Map<String, String> found = new HashMap<>();
@@ -303,7 +348,11 @@ public final class PostgresClient implements AutoCloseable {
         });
     }
 
-    /** Returns the history of a timeline that the server knows. */
+    /**
+     * Returns the history of a timeline that the server knows.
+     *
+     * @throws PostgresException if the server cannot be queried, or the timeline's history file is missing or malformed
+     */
     public TimelineHistory queryTimelineHistory(Duration timeout, long timeline) throws PostgresException {
         if (timeline == TimelineHistory.FIRST) {
             return new TimelineHistory(timeline, List.of());
@@ -339,7 +388,12 @@ public final class PostgresClient implements AutoCloseable {
         }
     }
 
-    /** Opens a new session as a client does. */
+    /**
+     * Opens a new session as a client does.
+     *
+     * @throws SQLException if the server is unreachable or refuses the session; {@link #isCausedBySettings} and
+     *     {@link #isNotAuthorized} classify the error
+     */
     public Connection connectOrdinary(Duration readTimeout) throws SQLException {
         return open(jdbcUrl(DATABASE), connectionProperties(readTimeout));
     }
@@ -362,7 +416,11 @@ public final class PostgresClient implements AutoCloseable {
         return connection.unwrap(PGConnection.class).getPreferQueryMode() == PreferQueryMode.SIMPLE;
     }
 
-    /** Opens a new connection to the database, which receives all values in the server's text format. */
+    /**
+     * Opens a new connection to the database, which receives all values in the server's text format.
+     *
+     * @throws SQLException if the server is unreachable or refuses the session, or the database does not exist
+     */
     public Connection connect(String database, Duration readTimeout) throws SQLException {
         return open(jdbcUrl(database), textProperties(readTimeout));
     }

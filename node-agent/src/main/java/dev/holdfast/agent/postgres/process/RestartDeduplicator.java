@@ -28,7 +28,11 @@ public final class RestartDeduplicator {
 
     private record RestartRecord(String id, String stoppedRunId) {}
 
-    /** Returns the ID of the last restart, if the server is running and was started after that restart began. */
+    /**
+     * Returns the ID of the last restart, if the server is running and was started after that restart began.
+     *
+     * @throws PostgresException if the record of the last restart or {@code postmaster.pid} exists but cannot be read
+     */
     public Optional<String> lastCompletedId(boolean running) throws PostgresException {
         if (!running) {
             return Optional.empty();
@@ -37,7 +41,12 @@ public final class RestartDeduplicator {
         return load().filter(last -> !last.stoppedRunId().equals(currentRun)).map(RestartRecord::id);
     }
 
-    /** Records durably that this restart stops the current run of the server. */
+    /**
+     * Records durably that this restart stops the current run of the server.
+     *
+     * @throws PostgresException if the record cannot be read or written, or {@code postmaster.pid} is unreadable. The
+     *     server must not be stopped then
+     */
     public void begin(String id) throws PostgresException {
         if (load().filter(last -> last.id().equals(id)).isPresent()) {
             return;

@@ -16,7 +16,12 @@ public final class ServerLog {
         this.output = new OutputFile(file);
     }
 
-    /** Truncates the file if it is too large, and saves its end in a second file. */
+    /**
+     * Truncates the file if it is too large, and saves its end in a second file.
+     *
+     * @throws PostgresException if the file cannot be truncated, or its end cannot be saved; see
+     *     {@link OutputFile#rotate}
+     */
     public void rotate() throws PostgresException {
         try {
             output.rotate();

@@ -31,6 +31,8 @@ public final class UnusableDataMarker {
      * Sets the marker durably, and records the target of a {@code pg_wal} link in it.
      *
      * @param saved the directory with the node's diverged WAL and configuration files; empty if they are still in place
+     * @throws PostgresException if the link cannot be resolved or the marker cannot be written. The data must not be
+     *     changed then
      */
     public void set(Optional<Path> saved) throws PostgresException {
         try {
@@ -43,6 +45,11 @@ public final class UnusableDataMarker {
         }
     }
 
+    /**
+     * Removes the marker durably, so that the server may be started again.
+     *
+     * @throws PostgresException if the marker exists but cannot be deleted durably
+     */
     public void clear() throws PostgresException {
         try {
             DurableFile.delete(file);
@@ -51,7 +58,12 @@ public final class UnusableDataMarker {
         }
     }
 
-    /** Returns the directory that {@code pg_wal} links to, or linked to when the marker was set; empty if it does not exist. */
+    /**
+     * Returns the directory that {@code pg_wal} links to, or linked to when the marker was set; empty if it does not
+     * exist.
+     *
+     * @throws PostgresException if the marker cannot be read, or the link cannot be resolved
+     */
     public Optional<Path> walLinkTarget() throws PostgresException {
         if (isSet()) {
             return readRecordedPath(0);
@@ -66,7 +78,11 @@ public final class UnusableDataMarker {
         }
     }
 
-    /** Returns the directory given to {@link #set}; empty if the marker is not set. */
+    /**
+     * Returns the directory given to {@link #set}; empty if the marker is not set.
+     *
+     * @throws PostgresException if the marker is set but cannot be read
+     */
     public Optional<Path> savedDirectory() throws PostgresException {
         return isSet() ? readRecordedPath(1) : Optional.empty();
     }

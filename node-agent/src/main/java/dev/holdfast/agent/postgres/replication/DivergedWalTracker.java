@@ -132,7 +132,11 @@ public final class DivergedWalTracker {
                 : rejoinMethod.substring(0, MAX_METHOD_LENGTH) + "…";
     }
 
-    /** Returns the stored entries, oldest first. */
+    /**
+     * Returns the stored entries, oldest first.
+     *
+     * @throws PostgresException if their file exists but cannot be read or parsed
+     */
     public List<DivergedWal> recentDivergences() throws PostgresException {
         try {
             return file.read().map(List::of).orElse(List.of());

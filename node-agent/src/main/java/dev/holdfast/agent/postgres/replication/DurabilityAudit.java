@@ -54,14 +54,22 @@ public final class DurabilityAudit {
         }
     }
 
-    /** Records that the server, in either role, reports WAL as flushed that a power failure would lose. */
+    /**
+     * Records that the server, in either role, reports WAL as flushed that a power failure would lose.
+     *
+     * @throws PostgresException if the server cannot be queried. A setting of {@code off} is recorded as drift instead
+     */
     public void checkFsync() throws PostgresException {
         if (local.queryValue("SHOW fsync").equals(Optional.of("off"))) {
             local.driftLog().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
         }
     }
 
-    /** Reads the enabled subscriptions. A standby has them too, and knows them after its primary has failed. */
+    /**
+     * Reads the enabled subscriptions. A standby has them too, and knows them after its primary has failed.
+     *
+     * @throws PostgresException if the server cannot be queried; the previous result is kept
+     */
     public void checkSubscriptions() throws PostgresException {
         subscriptions = local.withConnection(connection -> {
             List<String> names = new ArrayList<>();
@@ -80,7 +88,11 @@ public final class DurabilityAudit {
         return subscriptions;
     }
 
-    /** On a primary, records weakened settings, and terminates WAL senders that use the name or the slot of a standby. */
+    /**
+     * On a primary, records weakened settings, and terminates WAL senders that use the name or the slot of a standby.
+     *
+     * @throws PostgresException if the server cannot be queried, which leaves the remaining checks undone
+     */
     public void run(SyncQuorum quorum) throws PostgresException {
         if (!quorum.guaranteesNothing()) {
             commitSetting.run();

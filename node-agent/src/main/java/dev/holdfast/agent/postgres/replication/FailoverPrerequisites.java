@@ -58,7 +58,12 @@ public final class FailoverPrerequisites {
         this.local = local;
     }
 
-    /** Checks the running server, unless it was checked recently. */
+    /**
+     * Checks the running server, unless it was checked recently.
+     *
+     * @throws PostgresException if the query fails in a session that the server has accepted. A refused session is
+     *     reported as a problem of the node instead
+     */
     public void check() throws PostgresException {
         long now = local.poller().now();
         if (lastCheck.filter(last -> now - last < INTERVAL.toNanos()).isPresent()) {

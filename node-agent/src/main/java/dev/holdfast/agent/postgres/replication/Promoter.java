@@ -27,7 +27,12 @@ public final class Promoter {
         this.onPromotion = onPromotion;
     }
 
-    /** Starts a newly initialized or restored server. The quorum applies from its first commit. */
+    /**
+     * Starts a newly initialized or restored server. The quorum applies from its first commit.
+     *
+     * @throws PostgresException if the primary's settings cannot be written, or the server does not start
+     * @throws InterruptedException if interrupted during the start; a server that was started keeps running
+     */
     public void startNewPrimary(SyncQuorum quorum) throws PostgresException, InterruptedException {
         local.dataDirectory().removeStandbySignal();
         local.configure(local.primarySettings(Optional.of(ManagedSettings.formatAny(quorum))), false);
@@ -36,7 +41,12 @@ public final class Promoter {
         quorumApplier.createSlotsLater(quorum);
     }
 
-    /** Prepares a standby for promotion. It keeps streaming, so the slow steps precede the write outage. */
+    /**
+     * Prepares a standby for promotion. It keeps streaming, so the slow steps precede the write outage.
+     *
+     * @throws PostgresException if the server cannot be queried or is a primary, or the settings do not take effect
+     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
+     */
     public ActionResult prepare(SyncQuorum quorum, Endpoint upstream) throws PostgresException, InterruptedException {
         if (!local.observe().inRecovery()) {
             throw new PostgresException("The server is already a primary");
@@ -49,7 +59,13 @@ public final class Promoter {
         return observed.inRecovery() && observed.synchronousStandbyNames().equals(ManagedSettings.formatAny(quorum));
     }
 
-    /** Promotes a detached or prepared standby. The quorum applies from its first commit. */
+    /**
+     * Promotes a detached or prepared standby. The quorum applies from its first commit.
+     *
+     * @throws PostgresException if the standby is neither detached nor prepared, a query or a change of settings fails,
+     *     or the promote timeout expires. A requested promotion may still complete; see {@link #cancelPromotion}
+     * @throws InterruptedException if interrupted during a wait; a requested promotion may still complete
+     */
     public ActionResult promote(SyncQuorum quorum) throws PostgresException, InterruptedException {
         ServerObservation before = local.observe();
         if (before.inRecovery()) {
@@ -81,7 +97,13 @@ public final class Promoter {
         return ActionResult.of("promoted");
     }
 
-    /** Cancels a pending promotion by stopping the server, because the request does not survive a restart. */
+    /**
+     * Cancels a pending promotion by stopping the server, because the request does not survive a restart.
+     *
+     * @throws PostgresException if the running server does not accept queries in time, or cannot be stopped. The
+     *     promotion may still complete then
+     * @throws InterruptedException if interrupted before the server has stopped; the promotion may still complete
+     */
     public void cancelPromotion() throws PostgresException, InterruptedException {
         local.finishStopping();
         if (local.isRunning() && local.awaitObservation().inRecovery()) {
@@ -95,6 +117,10 @@ public final class Promoter {
      *
      * @param quorum empty keeps the user's setting, and accepts clients immediately
      * @param minimumPosition that the WAL of a stopped server must reach
+     * @throws PostgresException if the WAL of the stopped server ends before {@code minimumPosition}, the server does
+     *     not start or is a standby, its settings cannot be applied, or the quorum does not flush its WAL within the
+     *     stream timeout. In the last case, it keeps running and clients remain blocked
+     * @throws InterruptedException if interrupted during a wait; the server may be running with clients blocked
      */
     public ActionResult resume(Optional<SyncQuorum> quorum, Optional<WalPosition> minimumPosition)
             throws PostgresException, InterruptedException {
@@ -158,13 +184,24 @@ public final class Promoter {
                 && observed.primaryConninfo().isEmpty();
     }
 
-    /** Returns whether the files on disk are a primary's. A canceled shutdown may have left those of a standby. */
+    /**
+     * Returns whether the files on disk are a primary's. A canceled shutdown may have left those of a standby.
+     *
+     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
+     */
     public boolean isConfiguredAsPrimary(Optional<SyncQuorum> quorum) throws PostgresException {
         return !local.dataDirectory().hasStandbySignal()
                 && local.dataDirectory().hasSettings(local.primarySettings(quorum.map(ManagedSettings::formatAny)));
     }
 
-    /** Applies the quorum, and returns when no commit can be acknowledged by fewer standbys. */
+    /**
+     * Applies the quorum, and returns when no commit can be acknowledged by fewer standbys.
+     *
+     * @throws PostgresException if the server is a standby or cannot be queried, a slot cannot be created, or the new
+     *     setting is not observed to take effect. An intermediate setting may remain, and block commits, until a call
+     *     succeeds
+     * @throws InterruptedException if interrupted during the change, which can also leave an intermediate setting
+     */
     public ActionResult applyQuorum(SyncQuorum quorum) throws PostgresException, InterruptedException {
         if (local.observe().inRecovery()) {
             throw new PostgresException("The server is a standby");
@@ -174,7 +211,13 @@ public final class Promoter {
         return ActionResult.of("synchronous_standby_names is '" + ManagedSettings.formatAny(quorum) + "'");
     }
 
-    /** Rejects new clients and terminates sessions. Commits that wait for a standby are never acknowledged. */
+    /**
+     * Rejects new clients and terminates sessions. Commits that wait for a standby are never acknowledged.
+     *
+     * @throws PostgresException if the settings cannot be applied or the server cannot be queried. Sessions may remain
+     *     then
+     * @throws InterruptedException if interrupted while waiting for the reload, before any session is terminated
+     */
     public void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
         local.apply(local.primarySettings(quorum.map(ManagedSettings::formatAny)), true);
         local.queryValue("""
@@ -183,11 +226,24 @@ public final class Promoter {
                     AND NOT (usename = current_user AND application_name = ?)""", PostgresClient.APPLICATION_NAME);
     }
 
+    /**
+     * Accepts new clients again after {@link #blockClients}.
+     *
+     * @throws PostgresException if the settings cannot be written, or do not take effect
+     * @throws InterruptedException if interrupted while waiting for the reload, which has been requested by then
+     */
     public void unblockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
         local.apply(local.primarySettings(quorum.map(ManagedSettings::formatAny)), false);
     }
 
-    /** Drops the slots. A standby that is disconnected by this reconnects, and finds that its slot is gone. */
+    /**
+     * Drops the slots. A standby that is disconnected by this reconnects, and finds that its slot is gone.
+     *
+     * @throws PostgresException if the server is a standby or cannot be queried, or a slot is still in use after the
+     *     call timeout. Other slots may have been dropped
+     * @throws InterruptedException if interrupted while waiting for a slot to be released; other slots may have been
+     *     dropped
+     */
     public void dropSlots(Set<String> names) throws PostgresException, InterruptedException {
         if (local.observe().inRecovery()) {
             throw new PostgresException("The server is a standby");

@@ -82,6 +82,15 @@ public final class StandbySetup {
         this.comparison = new WalComparison(local);
     }
 
+    /**
+     * Makes the server a streaming standby of the upstream. A server that may be a primary is stopped first.
+     *
+     * @throws PostgresException if the upstream is unreachable, cannot serve this node or holds another database; if
+     *     this node is ahead of the primary, in which case it keeps its data; if a rewind or clone fails; or if the
+     *     standby does not start or stream in time. The call can be repeated
+     * @throws InterruptedException if interrupted during a wait or a copy. If that was a rewind in place, the next call
+     *     clones the node
+     */
     public ActionResult follow(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
         swap.recover();
         DataDirectory data = local.dataDirectory();
@@ -235,7 +244,13 @@ public final class StandbySetup {
         return standby.isStreamingFrom(upstream) && !lacksWalFor(standby, source, primary);
     }
 
-    /** Clones the upstream and streams from it. The old data is retained next to the data directory. */
+    /**
+     * Clones the upstream and streams from it. The old data is retained next to the data directory.
+     *
+     * @throws PostgresException if the upstream is unreachable, is not a primary or cannot be cloned, which leaves the
+     *     old data in place; or if the copy cannot be swapped in, or does not start or stream in time
+     * @throws InterruptedException if interrupted during a wait or the copy; a standby may be left without an upstream
+     */
     public ActionResult reinitialize(Endpoint upstream, FencingToken token)
             throws PostgresException, InterruptedException {
         if (local.unusableDataMarker().isSet()) {
@@ -296,6 +311,10 @@ public final class StandbySetup {
      * upstream. The empty {@code primary_conninfo} is persisted first, so that a restart cannot resume streaming.
      *
      * @param quorum the quorum that commits wait for after a promotion
+     * @throws PostgresException if the node is not a standby, the settings do not take effect, the server does not
+     *     start, or stopping the WAL receiver or replaying the local WAL times out. The end of its WAL is not known
+     *     then
+     * @throws InterruptedException if interrupted during a wait; the WAL receiver may still be running
      */
     public void detach(SyncQuorum quorum) throws PostgresException, InterruptedException {
         local.finishStopping();
@@ -316,6 +335,11 @@ public final class StandbySetup {
         }
     }
 
+    /**
+     * Returns whether the observed server is a standby without an upstream, also on disk, and knows the end of its WAL.
+     *
+     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
+     */
     public boolean isDetached(ServerObservation observed) throws PostgresException {
         return observed.inRecovery()
                 && observed.receiver().isEmpty()
@@ -326,6 +350,11 @@ public final class StandbySetup {
                         observed);
     }
 
+    /**
+     * Returns whether the observed server streams from the upstream, and is configured to do so after a restart.
+     *
+     * @throws PostgresException if the managed settings cannot be computed, or their file cannot be read
+     */
     public boolean isFollowing(Endpoint upstream, ServerObservation observed) throws PostgresException {
         return observed.inRecovery()
                 && observed.isStreamingFrom(upstream)

@@ -39,6 +39,10 @@ public final class StandbyStarter {
     /**
      * Starts the standby unless it is running, and returns when it accepts queries. It has no upstream unless that is a
      * reachable primary with all of the standby's WAL.
+     *
+     * @throws PostgresException if the settings cannot be applied, or the server does not start. An upstream that is
+     *     unreachable or lacks WAL is not an error
+     * @throws InterruptedException if interrupted during a wait; a server that was started keeps running
      */
     public void start(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
         Optional<Endpoint> verified = upstream.filter(this::canConnectTo);
@@ -54,7 +58,13 @@ public final class StandbyStarter {
         }
     }
 
-    /** Connects a running standby to the upstream, if that is a reachable primary with all of the standby's WAL. */
+    /**
+     * Connects a running standby to the upstream, if that is a reachable primary with all of the standby's WAL.
+     *
+     * @throws PostgresException if the settings cannot be written or the server cannot be signaled. If the comparison
+     *     fails, the result is false instead
+     * @throws InterruptedException never at present; see {@link LocalServer#applyBySignal}
+     */
     public boolean connect(Endpoint upstream) throws PostgresException, InterruptedException {
         return canConnectTo(upstream) && local.applyBySignal(local.standbySettings(Optional.of(upstream)), false);
     }
@@ -123,7 +133,11 @@ public final class StandbyStarter {
         return new Comparison(result, Optional.of(drift));
     }
 
-    /** Withdraws the report that the standby is ahead, because its data, its role or its upstream is being replaced. */
+    /**
+     * Withdraws the report that the standby is ahead, because its data, its role or its upstream is being replaced.
+     *
+     * @throws PostgresException if the mark in the data directory cannot be deleted; the report then remains
+     */
     public void forgetComparison() throws PostgresException {
         local.dataDirectory().markAhead(false);
         local.problems().clear(PROBLEM_SOURCE);

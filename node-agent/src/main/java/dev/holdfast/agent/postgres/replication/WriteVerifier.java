@@ -62,6 +62,11 @@ public final class WriteVerifier {
         }
     }
 
+    /**
+     * Returns whether the ledger has the row of the test write with this fencing token.
+     *
+     * @throws SQLException if the query fails, as it does before the first test write has created the table
+     */
     public static boolean rowExists(Connection connection, FencingToken token) throws SQLException {
         return PostgresClient.queryValue(connection, SELECT_ROW, token.epoch(), token.step())
                 .isPresent();

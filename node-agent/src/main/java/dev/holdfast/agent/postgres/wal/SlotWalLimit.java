@@ -20,7 +20,11 @@ public final class SlotWalLimit {
 
     private SlotWalLimit() {}
 
-    /** Returns a tenth of the disk size, and at least 1 GB. The data directory need not exist yet. */
+    /**
+     * Returns a tenth of the disk size, and at least 1 GB. The data directory need not exist yet.
+     *
+     * @throws PostgresException if the size of the file system that holds {@code pg_wal} cannot be read
+     */
     public static String computeLimit(Path data) throws PostgresException {
         Path walDirectory = data.resolve("pg_wal");
         Path existing = walDirectory;

@@ -32,6 +32,11 @@ public record TimelineHistory(long timeline, List<Fork> forks) {
         return String.format(Locale.ROOT, "%08X.history", timeline);
     }
 
+    /**
+     * Parses the content of the timeline's history file. Blank lines and comments are ignored.
+     *
+     * @throws PostgresException if another line does not start with a timeline ID and an LSN
+     */
     public static TimelineHistory parse(long timeline, String content) throws PostgresException {
         List<Fork> forks = new ArrayList<>();
         for (String line : content.lines().map(String::strip).toList()) {

@@ -51,6 +51,8 @@ public final class WalDirectory {
     /**
      * Returns the timeline of the WAL that ends at the position: the newest one that has a segment with its last byte.
      * A standby has segments only of timelines that it has received. Empty if there is no such segment.
+     *
+     * @throws PostgresException if {@code pg_wal} cannot be listed
      */
     public Optional<Long> timelineAt(Lsn end, long segmentSize) throws PostgresException {
         if (end.value() == 0) {
@@ -63,12 +65,20 @@ public final class WalDirectory {
                 .max(Long::compare);
     }
 
-    /** Returns the newest timeline that has a segment, or empty if there is no WAL. */
+    /**
+     * Returns the newest timeline that has a segment, or empty if there is no WAL.
+     *
+     * @throws PostgresException if {@code pg_wal} cannot be listed
+     */
     public Optional<Long> newestTimeline() throws PostgresException {
         return segments().stream().map(WalDirectory::timelineOf).max(Long::compare);
     }
 
-    /** Returns when this node created or received the timeline's history file; empty for the first timeline. */
+    /**
+     * Returns when this node created or received the timeline's history file; empty for the first timeline.
+     *
+     * @throws PostgresException if the modification time cannot be read for another reason than a missing file
+     */
     public Optional<Instant> timelineStartedAt(long timeline) throws PostgresException {
         Path history = directory.resolve(TimelineHistory.fileName(timeline));
         try {
@@ -80,7 +90,11 @@ public final class WalDirectory {
         }
     }
 
-    /** Returns the timeline's history, or empty if its history file is missing. */
+    /**
+     * Returns the timeline's history, or empty if its history file is missing.
+     *
+     * @throws PostgresException if the file is unreadable or malformed
+     */
     public Optional<TimelineHistory> readHistory(long timeline) throws PostgresException {
         if (timeline == TimelineHistory.FIRST) {
             return Optional.of(new TimelineHistory(timeline, List.of()));
@@ -95,12 +109,22 @@ public final class WalDirectory {
         }
     }
 
-    /** Returns the extent of WAL from the position to the last complete record. */
+    /**
+     * Returns the extent of WAL from the position to the last complete record.
+     *
+     * @throws PostgresException if there are no segments, the one with the position has been removed, or a segment is
+     *     unreadable, truncated or has a damaged header
+     */
     public DivergedWal.Extent scanFrom(Lsn from) throws PostgresException {
         return WalReader.read(directory, segments(), from);
     }
 
-    /** Returns whether the WAL of a stopped server, whose last checkpoint is given, extends to the position. */
+    /**
+     * Returns whether the WAL of a stopped server, whose last checkpoint is given, extends to the position.
+     *
+     * @throws PostgresException if {@code pg_wal} cannot be listed, or a segment that decides the result has been
+     *     removed or cannot be read
+     */
     public boolean reaches(Lsn checkpoint, WalPosition position) throws PostgresException {
         if (newestTimeline().orElse(0L) < position.timeline()) {
             return false;
@@ -112,7 +136,11 @@ public final class WalDirectory {
                 || !scanFrom(checkpoint).end().isBefore(end);
     }
 
-    /** Returns the names of the segments, of any timeline, that hold WAL between the two positions. */
+    /**
+     * Returns the names of the segments, of any timeline, that hold WAL between the two positions.
+     *
+     * @throws PostgresException if {@code pg_wal} cannot be listed
+     */
     public List<String> filesCovering(Lsn from, Lsn end, long segmentSize) throws PostgresException {
         return segments().stream()
                 .filter(name -> compareSegment(name, from.value(), segmentSize) >= 0
@@ -141,6 +169,8 @@ public final class WalDirectory {
     /**
      * Returns the last pages of the WAL that precedes the position, without the padding after a segment switch. Empty
      * if the segment is missing or does not hold that WAL.
+     *
+     * @throws PostgresException if the segment is unreadable or truncated, or its header has no page size
      */
     public Optional<Excerpt> readBefore(Lsn position, long timeline, long segmentSize) throws PostgresException {
         String segment = segmentName(timeline, position.value() - 1, segmentSize);
@@ -205,7 +235,11 @@ public final class WalDirectory {
         return readTimelineSwitch(directory, start, segmentSize);
     }
 
-    /** Like {@link #readTimelineSwitch(Timeline.Start, long)}, for any directory with segments. */
+    /**
+     * Like {@link #readTimelineSwitch(Timeline.Start, long)}, for any directory with segments.
+     *
+     * @throws PostgresException if the segment cannot be read
+     */
     public static Optional<Integer> readTimelineSwitch(Path segments, Timeline.Start start, long segmentSize)
             throws PostgresException {
         String name = segmentName(start.timeline(), start.at().value(), segmentSize);
@@ -214,12 +248,21 @@ public final class WalDirectory {
                 : WalReader.readSwitch(segments, name, start.at(), start.timeline());
     }
 
-    /** Returns whether a complete record starts at the position. */
+    /**
+     * Returns whether a complete record starts at the position.
+     *
+     * @throws PostgresException if there are no segments, the one with the position has been removed, or a segment is
+     *     unreadable, truncated or has a damaged header
+     */
     public boolean hasRecordAt(Lsn from) throws PostgresException {
         return WalReader.hasRecordAt(directory, segments(), from);
     }
 
-    /** Returns where the timeline forked from its parent: zero for the first, empty without a history file. */
+    /**
+     * Returns where the timeline forked from its parent: zero for the first, empty without a history file.
+     *
+     * @throws PostgresException if the history file is unreadable or malformed
+     */
     public Optional<Lsn> forkLsn(long timeline) throws PostgresException {
         return timeline == TimelineHistory.FIRST
                 ? Optional.of(Lsn.ZERO)
@@ -229,6 +272,8 @@ public final class WalDirectory {
     /**
      * Returns the end of the record that starts at the position, or empty if its segment is missing. For a shutdown
      * checkpoint this is the end of WAL, which is the position that fully caught-up standbys report.
+     *
+     * @throws PostgresException if {@code pg_wal} cannot be listed, or the segment is unreadable or truncated
      */
     public Optional<Lsn> endOfRecord(long timeline, Lsn start) throws PostgresException {
         Optional<String> any = segments().stream().findFirst();

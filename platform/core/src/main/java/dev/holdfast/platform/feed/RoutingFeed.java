@@ -78,7 +78,9 @@ public final class RoutingFeed implements AutoCloseable {
      * Returns the changes after the poll's revision, waiting up to {@link RoutingPoll#HOLD} for one. Returns a snapshot
      * if the poll's stream or revision is unknown.
      *
-     * @throws ProblemException with status 503 if this replica has lost the store or is not up to date
+     * @throws InterruptedException if interrupted while the poll is held
+     * @throws ProblemException with {@code store-unavailable} if this replica has lost the store, or with
+     *     {@code service-unavailable} if it is not up to date
      * @throws dev.holdfast.platform.store.StoreUnavailableException if a snapshot cannot be checked against the store
      */
     public RoutingUpdate poll(RoutingPoll poll) throws InterruptedException {

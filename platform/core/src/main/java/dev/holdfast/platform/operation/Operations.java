@@ -35,7 +35,11 @@ public final class Operations {
                 .findFirst();
     }
 
-    /** Throws {@code operation-in-progress} if an operation holds one of the locks. */
+    /**
+     * Checks that none of the locks is held.
+     *
+     * @throws ProblemException with {@code operation-in-progress} if an operation holds one of them
+     */
     public static void requireUnlocked(StateView view, List<String> locks) {
         lockHolder(view, locks).ifPresent(other -> {
             throw new ProblemException(
@@ -52,7 +56,11 @@ public final class Operations {
         });
     }
 
-    /** Starts the operation, or throws {@code operation-in-progress} if one of its locks is held. */
+    /**
+     * Starts the operation.
+     *
+     * @throws ProblemException with {@code operation-in-progress} if one of its locks is held
+     */
     public static Operation start(
             StateChange change,
             OperationId id,
@@ -78,7 +86,11 @@ public final class Operations {
         return change.put(operation);
     }
 
-    /** Returns the operation, or throws {@code operation-not-found}. */
+    /**
+     * Returns the operation.
+     *
+     * @throws ProblemException with {@code operation-not-found} if it does not exist or is no longer retained
+     */
     public static Operation require(StateView view, OperationId id) {
         return view.operation(id)
                 .orElseThrow(() -> new ProblemException(
@@ -90,7 +102,12 @@ public final class Operations {
         return !operation.state().isFinal() && operation.state() != OperationState.CANCELLING;
     }
 
-    /** Requests a safe stop, or throws {@code operation-not-waiting} if it has ended or is being canceled. */
+    /**
+     * Requests a safe stop.
+     *
+     * @throws ProblemException with {@code operation-not-found} if the operation does not exist, or with
+     *     {@code operation-not-waiting} if it has ended or is being canceled
+     */
     public static Operation cancel(StateChange change, OperationId id, String operator) {
         Operation operation = require(change, id);
         if (!isCancellable(operation)) {
@@ -102,10 +119,12 @@ public final class Operations {
     }
 
     /**
-     * Completes a step that awaits approval, or throws {@code operation-not-waiting}, as it does for a step that has an
-     * {@link #APPROVAL_PATH}.
+     * Completes a step that awaits approval.
      *
      * @param stepId empty to confirm the only waiting step
+     * @throws ProblemException with {@code operation-not-found} if the operation does not exist, or with
+     *     {@code operation-not-waiting} unless exactly one such step is waiting, or if a waiting step has an
+     *     {@link #APPROVAL_PATH}
      */
     public static Operation confirm(StateChange change, OperationId id, Optional<String> stepId, String operator) {
         Operation operation = require(change, id);

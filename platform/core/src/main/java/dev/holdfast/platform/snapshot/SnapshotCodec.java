@@ -50,7 +50,7 @@ public final class SnapshotCodec {
     /**
      * Returns the content of the file, encrypted with the first key if there is one.
      *
-     * @throws ProblemException if the file would be too large to import
+     * @throws ProblemException with {@code state-too-large} if the file would be too large to import
      */
     public static byte[] encode(ControlPlaneSnapshot snapshot, EncryptionKeys keys) {
         byte[] file = compress(new Envelope(FORMAT, FORMAT_VERSION, snapshot));

@@ -32,6 +32,8 @@ public interface ClusterStateStore {
      * Waits until the store has a revision after {@code known}, or until the timeout expires.
      *
      * @return the latest revision, which may be {@code known}
+     * @throws InterruptedException if interrupted before there is such a revision
+     * @throws StoreUnavailableException if the wait ends without a new revision while the store is unreachable
      */
     Revision awaitChangeAfter(Revision known, Duration timeout) throws InterruptedException;
 

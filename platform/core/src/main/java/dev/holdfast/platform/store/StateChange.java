@@ -158,6 +158,10 @@ public interface StateChange extends StateView {
      */
     void afterCommit(Runnable action);
 
-    /** Throws {@link LeaseLostException} unless {@code lease} is still the latest grant of its name. */
+    /**
+     * Fences this change with the lease.
+     *
+     * @throws LeaseLostException unless {@code lease} is still the latest grant of its name
+     */
     void requireLease(Lease lease);
 }

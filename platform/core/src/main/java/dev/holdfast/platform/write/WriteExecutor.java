@@ -86,7 +86,7 @@ public final class WriteExecutor {
      * rejections. Exceptions are not stored, so the request can be retried.
      *
      * @param body the parsed request body; empty if there is none
-     * @throws ProblemException if the key was used for a different request
+     * @throws ProblemException with {@code idempotency-key-reused} if the key was used for a different request
      * @throws TransactionAbortedException if every attempt was too slow; the request has had no effect
      */
     public ResponseEntity<?> execute(

@@ -42,8 +42,11 @@ public final class ServiceReplicas<T> {
     }
 
     /**
-     * Returns the first successful response, or throws the last failure. Client errors other than 429 are not retried,
-     * because other replicas would return the same error.
+     * Returns the first successful response. Client errors other than 429 are not retried, because other replicas would
+     * return the same error.
+     *
+     * @throws RestClientException the last failure if no replica succeeds, or a {@link ResourceAccessException} if
+     *     there is no replica
      */
     public <R> R call(Function<? super T, ? extends R> call) {
         Map<String, T> replicas = clients.get();

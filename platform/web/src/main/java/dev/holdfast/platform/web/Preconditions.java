@@ -34,7 +34,7 @@ public record Preconditions(Optional<Set<String>> ifMatch, boolean onlyCreate) {
     /**
      * Parses the headers.
      *
-     * @throws ProblemException if a header is malformed
+     * @throws ProblemException with {@code malformed-request} if a header is malformed
      */
     public static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch) {
         if (!ifNoneMatch.isEmpty() && !ifNoneMatch.equals(List.of(ANY))) {
@@ -59,10 +59,12 @@ public record Preconditions(Optional<Set<String>> ifMatch, boolean onlyCreate) {
     }
 
     /**
-     * Throws a problem unless the preconditions are met.
+     * Checks that the preconditions are met.
      *
      * @param resource describes the resource, such as {@code "the region eu"}
      * @param current the current version; empty if the resource does not exist
+     * @throws ProblemException with {@code already-exists} if {@code If-None-Match} forbids an existing resource, or
+     *     with {@code stale-version} if {@code If-Match} names another version or the resource does not exist
      */
     public void require(String resource, Optional<Revision> current) {
         if (onlyCreate && current.isPresent()) {

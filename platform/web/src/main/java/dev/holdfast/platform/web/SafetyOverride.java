@@ -17,7 +17,12 @@ public final class SafetyOverride {
 
     private SafetyOverride() {}
 
-    /** Throws a problem unless the current caller may override safety rules and has given a reason. */
+    /**
+     * Checks that the current caller may override safety rules and has given a reason.
+     *
+     * @throws ProblemException with {@code forbidden} unless the caller has the scope {@code admin} or {@code service},
+     *     or with {@code validation-failed} if the reason is missing or blank
+     */
     public static void requireAllowed(Optional<String> reason) {
         requireAllowed("force=true", reason);
     }
@@ -26,6 +31,8 @@ public final class SafetyOverride {
      * Checks an override other than {@code force=true}.
      *
      * @param override the parameter that the caller set to request the override
+     * @throws ProblemException with {@code forbidden} unless the caller has the scope {@code admin} or {@code service},
+     *     or with {@code validation-failed} if the reason is missing or blank
      */
     public static void requireAllowed(String override, Optional<String> reason) {
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
