@@ -61,15 +61,20 @@ record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees t
 
     /** Parses the production code of the services. */
     static List<SourceFile> parseAll() throws IOException {
-        Map<Path, String> modules = new LinkedHashMap<>();
-        for (String module : modules()) {
+        return parse(mainSources(modules()));
+    }
+
+    /** Returns the module of each production source file of these modules, in a stable order. */
+    static Map<Path, String> mainSources(List<String> modules) throws IOException {
+        Map<Path, String> sources = new LinkedHashMap<>();
+        for (String module : modules) {
             try (Stream<Path> paths = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
                 paths.filter(path -> path.toString().endsWith(".java"))
                         .sorted()
-                        .forEach(path -> modules.put(path, module));
+                        .forEach(path -> sources.put(path, module));
             }
         }
-        return parse(modules);
+        return sources;
     }
 
     /** Parses the files that declare these types. */
@@ -89,7 +94,8 @@ record SourceFile(String module, Path path, CompilationUnitTree unit, DocTrees t
         return parse(modules);
     }
 
-    private static List<SourceFile> parse(Map<Path, String> modules) throws IOException {
+    /** Parses the files, given the module of each. */
+    static List<SourceFile> parse(Map<Path, String> modules) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         List<SourceFile> sources = new ArrayList<>();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
