@@ -13,6 +13,9 @@ holdfast:
       - {name: gateway, sha256-file: /etc/holdfast/secrets/gateway-token-sha256, scopes: [gateway]}
       - {name: gateway-stats, sha256-file: /etc/holdfast/secrets/gateway-stats-token-sha256, scopes: [gateway-stats]}
       - {name: node-control, sha256-file: /etc/holdfast/secrets/node-control-token-sha256, scopes: [node-control]}
+  # Mount a directory here for secret-file: references. See docs/guides/secrets.md.
+  secret-files:
+    directory: /etc/holdfast/secret-files
   services:
     region: http://region:9101
     health: http://health:9201

@@ -24,6 +24,13 @@ auth:
   # adminRoles. See docs/guides/oidc.md.
   oidc: {}
 
+# Existing Secrets whose keys declarations can refer to as secret-file:KEY. See docs/guides/secrets.md.
+secretFiles:
+  # For the control services, with all keys.
+  services: ""
+  # For the gateways, with the keys that routes use.
+  gateway: ""
+
 # TLS between the services, to the agents, and on the control Service. See docs/guides/tls.md.
 tls:
   enabled: true

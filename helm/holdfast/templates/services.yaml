@@ -157,6 +157,10 @@ container:
           key: store-encryption-keys
           optional: {{ not (empty $values.auth.existingSecret) }}
     {{- end }}
+    {{- $secretFiles := get $values.secretFiles (eq .component "gateway" | ternary "gateway" "services") }}
+    {{- if $secretFiles }}
+    - {name: HOLDFAST_SECRETFILES_DIRECTORY, value: /etc/holdfast/secret-files}
+    {{- end }}
     {{- with $values.kubernetes.configMapImport }}
     - {name: SPRING_CONFIG_IMPORT, value: "kubernetes:"}
     - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAME, value: {{ quote . }}}
@@ -166,11 +170,17 @@ container:
     {{- if $httpsSecret }}
     - {name: holdfast-https, mountPath: /etc/holdfast/https, readOnly: true}
     {{- end }}
+    {{- if $secretFiles }}
+    - {name: holdfast-secret-files, mountPath: /etc/holdfast/secret-files, readOnly: true}
+    {{- end }}
     - {name: data, mountPath: /var/lib/holdfast}
     - {name: holdfast-tokens, mountPath: /etc/holdfast/tokens, readOnly: true}
 volumes:
   {{- with $httpsSecret }}
   - {name: holdfast-https, secret: {secretName: {{ quote . }}}}
+  {{- end }}
+  {{- with $secretFiles }}
+  - {name: holdfast-secret-files, secret: {secretName: {{ quote . }}}}
   {{- end }}
   - {name: data, emptyDir: {}}
   {{- include "holdfast.tokenVolume" . | nindent 2 }}

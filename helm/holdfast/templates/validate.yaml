@@ -31,13 +31,18 @@
   {{- end }}
 {{- end }}
 
+{{- /* Renders nothing for an empty field and for a reference to a file. */}}
+{{- define "holdfast.isSecretValue" }}
+  {{- if and . (not (hasPrefix "secret-file:" (toString .))) }}true{{ end }}
+{{- end }}
+
 {{- /* Takes a list: a key in the values, the cluster at that key, and the remedy for a secret in the values. */}}
 {{- define "holdfast.validateNoBackupSecrets" }}
   {{- range $name := list "repository" "secondRepository" }}
     {{- $repository := dig "postgresql" "backup" $name dict (index $ 1) }}
     {{- range $field := list "encryptionKey" "secretAccessKey" "accountKey" "sasToken" "serviceAccountKey" }}
       {{- $store := include "holdfast.backupSecretStore" $field }}
-      {{- if or (get $repository $field) (dig $store $field "" $repository) }}
+      {{- if include "holdfast.isSecretValue" (or (get $repository $field) (dig $store $field "" $repository)) }}
         {{- fail (printf "%s.postgresql.backup.%s would be stored in a ConfigMap; %s" (first $) (list $name $store $field | compact | join ".") (last $)) }}
       {{- end }}
     {{- end }}
@@ -47,7 +52,7 @@
 {{- /* Takes the same list as holdfast.validateNoBackupSecrets. */}}
 {{- define "holdfast.validateNoPoolerSecrets" }}
   {{- range $index, $pooler := dig "postgresql" "poolers" list (index . 1) }}
-    {{- if $pooler.password }}
+    {{- if include "holdfast.isSecretValue" ($pooler.password | default "") }}
       {{- fail (printf "%s.postgresql.poolers[%d].password would be stored in a ConfigMap; %s" (first $) $index (last $)) }}
     {{- end }}
   {{- end }}
@@ -74,10 +79,10 @@
         {{- fail (printf "%s.%sSecrets has %s, but postgresql.backup.%s.%s is not set" $key $prefix $field $name $store) }}
       {{- end }}
     {{- end }}
-    {{- if ne (empty (or $secrets.accessKeyId (dig "s3" "accessKeyId" "" $repository))) (empty $secrets.secretAccessKey) }}
+    {{- if ne (empty (or $secrets.accessKeyId (dig "s3" "accessKeyId" "" $repository))) (empty (or $secrets.secretAccessKey (dig "s3" "secretAccessKey" "" $repository))) }}
       {{- fail (printf "%s.%sSecrets must set both accessKeyId and secretAccessKey, or neither to use a role" $key $prefix) }}
     {{- end }}
-    {{- if and $repository.azure (eq (empty $secrets.accountKey) (empty $secrets.sasToken)) }}
+    {{- if and $repository.azure (eq (empty (or $secrets.accountKey (dig "azure" "accountKey" "" $repository))) (empty (or $secrets.sasToken (dig "azure" "sasToken" "" $repository)))) }}
       {{- fail (printf "%s.%sSecrets must set exactly one of accountKey and sasToken" $key $prefix) }}
     {{- end }}
   {{- end }}
@@ -167,15 +172,15 @@
 
 {{- range $id, $plan := .Values.drPlans }}
   {{- range $index, $step := $plan.steps }}
-    {{- if dig "http" "authorization" "" $step }}
-      {{- fail (printf "drPlans.%s.steps[%d].http.authorization would be stored in a ConfigMap; declare this plan through the API" $id $index) }}
+    {{- if include "holdfast.isSecretValue" (dig "http" "authorization" "" $step) }}
+      {{- fail (printf "drPlans.%s.steps[%d].http.authorization would be stored in a ConfigMap; use secret-file:KEY with secretFiles" $id $index) }}
     {{- end }}
   {{- end }}
 {{- end }}
 
 {{- range $id, $cluster := .Values.clusters }}
-  {{- include "holdfast.validateNoBackupSecrets" (list (print "clusters." $id) $cluster "declare this cluster through the API") }}
-  {{- include "holdfast.validateNoPoolerSecrets" (list (print "clusters." $id) $cluster "declare this cluster through the API") }}
+  {{- include "holdfast.validateNoBackupSecrets" (list (print "clusters." $id) $cluster "use secret-file:KEY with secretFiles") }}
+  {{- include "holdfast.validateNoPoolerSecrets" (list (print "clusters." $id) $cluster "use secret-file:KEY with secretFiles") }}
   {{- range $index, $node := $cluster.nodes }}
     {{- include "holdfast.validateLocality" (list $ (printf "clusters.%s.nodes[%d]" $id $index) $node) }}
     {{- $port := splitList ":" $node.address | last | atoi }}

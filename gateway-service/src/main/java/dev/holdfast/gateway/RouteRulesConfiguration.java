@@ -7,6 +7,7 @@ import dev.holdfast.gateway.rules.ResponseRulesStage;
 import dev.holdfast.gateway.rules.RouteCompiler;
 import dev.holdfast.gateway.rules.RouteSelector;
 import dev.holdfast.gateway.rules.RuleFactories;
+import dev.holdfast.platform.secret.SecretFiles;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.cloud.gateway.filter.factory.GatewayFilterFactory;
@@ -27,8 +28,9 @@ class RouteRulesConfiguration {
     }
 
     @Bean
-    RouteCompiler routeCompiler(List<RoutePredicateFactory<?>> predicates, List<GatewayFilterFactory<?>> filters) {
-        return new RouteCompiler(new RuleFactories(predicates, filters));
+    RouteCompiler routeCompiler(
+            List<RoutePredicateFactory<?>> predicates, List<GatewayFilterFactory<?>> filters, SecretFiles secrets) {
+        return new RouteCompiler(new RuleFactories(predicates, filters), secrets, System::nanoTime);
     }
 
     @Bean

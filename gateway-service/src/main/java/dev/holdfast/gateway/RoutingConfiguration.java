@@ -106,8 +106,8 @@ class RoutingConfiguration {
     }
 
     @Bean
-    SnapshotFile snapshotFile(GatewaySettings settings) {
-        return new SnapshotFile(settings.snapshotFile());
+    SnapshotFile snapshotFile(GatewaySettings settings, Credentials credentials) {
+        return new SnapshotFile(settings.snapshotFile(), credentials.token());
     }
 
     @Bean
@@ -117,12 +117,13 @@ class RoutingConfiguration {
 
     /** Prefers failover-service, which reads every change without delay in any case. */
     @Bean
-    FeedTransport feedTransport(ServiceDirectory services, Credentials credentials) {
+    FeedTransport feedTransport(ServiceDirectory services, Credentials credentials, RoleSettings role) {
         return new FeedTransport(
                 () -> Stream.of(ServiceId.FAILOVER, ServiceId.REGION, ServiceId.HEALTH)
                         .flatMap(service -> services.addresses(service).get().stream())
                         .toList(),
-                credentials);
+                credentials,
+                !role.isGlobal());
     }
 
     /** Routes by the snapshot on disk until a control service responds, and by the routing feed afterward. */
@@ -146,6 +147,7 @@ class RoutingConfiguration {
         feed.onChange(tcp);
         feed.onChange(updater);
         feed.onChange(snapshotWriter::submit);
+        snapshotWriter.rewriteAfterTokenRotation(feed::state);
         Gauge.builder("holdfast.gateway.feed.connected", () -> feed.isConnected() ? 1 : 0)
                 .description("1 while the gateway follows the routing feed of a control service that reaches the"
                         + " store, otherwise 0")

@@ -101,7 +101,7 @@ public final class TestGateway implements AutoCloseable {
                 .map(setting -> setting.getKey() + "=" + setting.getValue())
                 .toArray(String[]::new);
         RoutingFeedServer feed = new RoutingFeedServer(store);
-        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Credentials.NONE);
+        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Credentials.NONE, true);
         try {
             return new TestGateway(
                     store,

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +33,8 @@ class VersionSkewIT {
             Path snapshot = directory.resolve("snapshot.json");
             Files.writeString(
                     snapshot,
-                    LaterVersion.write(new SnapshotFile(snapshot).read().orElseThrow()));
+                    LaterVersion.write(
+                            new SnapshotFile(snapshot, Optional::empty).read().orElseThrow()));
             store.startOutage();
 
             try (TestGateway restarted = TestGateway.start(store, directory)) {

@@ -11,6 +11,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
@@ -140,7 +141,8 @@ final class AgentUnderTest implements AutoCloseable {
                 .defaultHeader("Authorization", "Bearer " + TOKEN)
                 .configureMessageConverters(converters -> converters
                         .registerDefaults()
-                        .withJsonConverter(new JacksonJsonHttpMessageConverter(HoldfastJson.jsonMapper())))
+                        .withJsonConverter(new JacksonJsonHttpMessageConverter(
+                                HoldfastJson.writingSecrets(HoldfastJson.jsonMapper(), Secret::reveal))))
                 .build();
         return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(client))
                 .build()

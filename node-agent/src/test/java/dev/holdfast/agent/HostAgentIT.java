@@ -13,6 +13,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
@@ -88,7 +89,8 @@ class HostAgentIT {
                 .defaultHeader(HostApi.HOST_HEADER, host)
                 .configureMessageConverters(converters -> converters
                         .registerDefaults()
-                        .withJsonConverter(new JacksonJsonHttpMessageConverter(HoldfastJson.jsonMapper())))
+                        .withJsonConverter(new JacksonJsonHttpMessageConverter(
+                                HoldfastJson.writingSecrets(HoldfastJson.jsonMapper(), Secret::reveal))))
                 .build();
     }
 
@@ -98,7 +100,7 @@ class HostAgentIT {
                 .createClient(HostApi.class);
     }
 
-    private InstanceSpec spec(Map<String, String> environment) {
+    private InstanceSpec spec(Map<String, Secret> environment) {
         return new InstanceSpec(
                 files.serve("/shop.sh", "echo ready\nexec sleep 1000\n"),
                 List.of("sh", "{artifact}"),
@@ -159,7 +161,7 @@ class HostAgentIT {
     void rejectsInvalidRequests() {
         HostApi api = api("service-token", "host-1");
 
-        assertRejected(ProblemCode.VALIDATION_FAILED, () -> api.run(ID, spec(Map.of("shop.url", "a"))));
+        assertRejected(ProblemCode.VALIDATION_FAILED, () -> api.run(ID, spec(Map.of("shop.url", Secret.of("a")))));
         assertRejected(ProblemCode.VALIDATION_FAILED, () -> api.output(ID, 1001));
 
         assertThat(api.instances()).isEmpty();

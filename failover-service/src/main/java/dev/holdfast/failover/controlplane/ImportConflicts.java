@@ -41,7 +41,7 @@ final class ImportConflicts {
 
     /** Rejects clusters and nodes that need a route, port or ID that is in use, or a zone that is missing. */
     static void requireCompatible(ControlPlaneSnapshot existing, List<Cluster> clusters, List<Node> nodes) {
-        Map<String, ClusterId> owners = new HashMap<>();
+        Map<Object, ClusterId> owners = new HashMap<>();
         existing.clusters().forEach(cluster -> endpoints(cluster).forEach(name -> owners.put(name, cluster.id())));
         existing.nodes().forEach(node -> owners.put("node " + node.id(), node.cluster()));
         clusters.forEach(cluster -> endpoints(cluster).forEach(name -> requireUnused(owners, name, cluster.id())));
@@ -58,17 +58,15 @@ final class ImportConflicts {
         }
     }
 
-    private static Stream<String> endpoints(Cluster cluster) {
+    private static Stream<Object> endpoints(Cluster cluster) {
         return Stream.concat(
-                cluster.spec().routes().stream()
-                        .flatMap(route -> route.matchKey().stream())
-                        .map(key -> "route " + key),
+                cluster.spec().routes().stream().flatMap(route -> route.matchKey().stream()),
                 cluster.spec().as(PostgresClusterSpec.class).stream()
                         .flatMap(postgresql -> postgresql.listeners().ports().stream())
                         .map(port -> "port " + port));
     }
 
-    private static void requireUnused(Map<String, ClusterId> owners, String name, ClusterId cluster) {
+    private static void requireUnused(Map<Object, ClusterId> owners, Object name, ClusterId cluster) {
         ClusterId owner = owners.get(name);
         if (owner != null) {
             throw new ProblemException(

@@ -35,6 +35,7 @@ public final class FeedTransport {
 
     private final Supplier<List<URI>> addresses;
     private final Credentials credentials;
+    private final boolean filters;
 
     /** Ignores unknown fields, because control services may be upgraded before gateways. */
     private final ObjectReader reader = HoldfastJson.tolerantMapper().readerFor(RoutingUpdate.class);
@@ -44,10 +45,12 @@ public final class FeedTransport {
      *
      * @param addresses supplies the current base URLs of the control services, in order of preference
      * @param credentials the gateway's token and certificate
+     * @param filters whether to request the filters of routes, which can contain secrets
      */
-    public FeedTransport(Supplier<List<URI>> addresses, Credentials credentials) {
+    public FeedTransport(Supplier<List<URI>> addresses, Credentials credentials, boolean filters) {
         this.addresses = addresses;
         this.credentials = credentials;
+        this.filters = filters;
     }
 
     List<URI> addresses() {
@@ -61,7 +64,8 @@ public final class FeedTransport {
      * @throws SocketTimeoutException only if the replica accepted the connection
      */
     void send(URI address, RoutingPoll poll, Duration timeout, Predicate<RoutingUpdate> receiver) throws IOException {
-        URI url = URI.create(address.toString().replaceFirst("/+$", "") + RoutingUpdate.PATH + "?" + poll.query());
+        URI url = URI.create(address.toString().replaceFirst("/+$", "") + RoutingUpdate.PATH + "?" + poll.query()
+                + (filters ? "" : "&filters=false"));
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
         connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));

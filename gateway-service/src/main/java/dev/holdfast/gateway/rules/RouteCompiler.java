@@ -7,14 +7,21 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.route.RouteRuleValidator;
 import dev.holdfast.api.route.RuleType;
+import dev.holdfast.api.secret.SecretFields;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.RouteRule;
+import dev.holdfast.platform.secret.SecretFileException;
+import dev.holdfast.platform.secret.SecretFiles;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,21 +36,46 @@ import reactor.core.publisher.Mono;
  * Thread-safe.
  *
  * <p>The API rejects invalid rules, but a newer version or an edited snapshot can still supply them. A route with an
- * invalid predicate matches nothing, and one with an invalid filter fails its own requests.
+ * invalid predicate matches nothing, and one with an invalid filter fails its own requests. So does a
+ * route with a secret whose value is unknown.
  */
 public final class RouteCompiler {
 
     private static final Logger log = LoggerFactory.getLogger(RouteCompiler.class);
     private static final CompiledRoute WITHOUT_RULES = CompiledRoute.of(exchange -> true, null);
 
+    /** How long the content of a secret file is used before a request reads it again. */
+    static final Duration SECRET_FILE_TTL = Duration.ofSeconds(2);
+
+    private static final Secret ANY_VALUE = Secret.of(".*");
+
     private final RuleFactories factories;
+    private final SecretFiles secrets;
 
     /** Keyed by identity. An entry lasts as long as a routing table or a request refers to the route. */
-    private final LoadingCache<Route, CompiledRoute> compiled;
+    private final LoadingCache<Route, Optional<CompiledRoute>> compiled;
 
-    public RouteCompiler(RuleFactories factories) {
+    /** The routes that refer to secret files, for which {@link #compiled} is empty. */
+    private final LoadingCache<Route, CompiledRoute> expiring;
+
+    public RouteCompiler(RuleFactories factories, SecretFiles secrets, LongSupplier nanoClock) {
+        this.secrets = secrets;
         this.factories = factories;
-        this.compiled = Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(this::compile);
+        this.compiled = Caffeine.newBuilder()
+                .weakKeys()
+                .executor(Runnable::run)
+                .build(route -> refersToFile(route) ? Optional.empty() : Optional.of(compile(route)));
+        this.expiring = Caffeine.newBuilder()
+                .weakKeys()
+                .executor(Runnable::run)
+                .ticker(nanoClock::getAsLong)
+                .expireAfterWrite(SECRET_FILE_TTL)
+                .build(this::compile);
+    }
+
+    private static boolean refersToFile(Route route) {
+        return SecretFields.of(route, Optional.empty()).stream()
+                .anyMatch(field -> field.secret().file().isPresent());
     }
 
     CompiledRoute get(Route route) {
@@ -51,25 +83,41 @@ public final class RouteCompiler {
                         && route.filters().isEmpty()
                         && route.cors().isEmpty()
                 ? WITHOUT_RULES
-                : compiled.get(route);
+                : compiled.get(route).orElseGet(() -> expiring.get(route));
     }
 
-    private CompiledRoute compile(Route route) {
+    private CompiledRoute compile(Route declared) {
+        List<String> errors = new ArrayList<>();
+        // A request that an unknown value could match must fail, instead of taking another route.
+        Route route = SecretFields.map(declared, secret -> {
+            try {
+                if (!secret.isMask()) {
+                    return Secret.of(secrets.reveal(secret));
+                }
+                errors.add("a secret could not be restored from the snapshot");
+            } catch (SecretFileException e) {
+                errors.add(String.valueOf(e.getMessage()));
+            }
+            return ANY_VALUE;
+        });
         CompiledRoute matching = CompiledRoute.of(exchange -> false, null);
         try {
             matching = compilePredicates(requireValid(route.withFilters(List.of())));
-            return addFilters(matching, requireValid(route));
+            if (errors.isEmpty()) {
+                return addFilters(matching, requireValid(route));
+            }
+            log.error("Route {} serves no requests: {}", route.name(), errors.getFirst());
         } catch (RuntimeException e) {
             log.error(
                     "Route {} is invalid and serves no requests; declare it again, or upgrade this gateway",
                     route.name(),
                     e);
-            return CompiledRoute.of(
-                    matching.predicate(),
-                    matching.weight(),
-                    (exchange, chain) -> Mono.error(new ProblemException(
-                            ProblemCode.BAD_GATEWAY, "The gateway cannot run the filters of this route.")));
         }
+        return CompiledRoute.of(
+                matching.predicate(),
+                matching.weight(),
+                (exchange, chain) -> Mono.error(new ProblemException(
+                        ProblemCode.BAD_GATEWAY, "The gateway cannot run the filters of this route.")));
     }
 
     private static Route requireValid(Route route) {
@@ -130,7 +178,11 @@ public final class RouteCompiler {
     private CompiledRoute addFilters(CompiledRoute matching, Route route) {
         List<GatewayFilter> request = new ArrayList<>();
         List<GatewayFilter> response = new ArrayList<>();
-        StringBuilder variant = new StringBuilder().append(route.predicates()).append(new TreeMap<>(route.nodes()));
+        StringBuilder variant = new StringBuilder()
+                .append(route.predicates().stream()
+                        .map(rule -> rule.toNotation(Secret::reveal))
+                        .toList())
+                .append(new TreeMap<>(route.nodes()));
         if (route.filters().stream().anyMatch(RouteCompiler::expandsPath)) {
             request.add(RouteCompiler::rejectEncodedSlashInVariable);
         }
@@ -144,7 +196,7 @@ public final class RouteCompiler {
             GatewayFilter filter = factories.createFilter(type, arguments);
             if (type.phase() == RuleType.Phase.REQUEST) {
                 request.add(filter);
-                variant.append('\n').append(rule);
+                variant.append('\n').append(rule.toNotation(Secret::reveal));
             } else {
                 response.addFirst(filter);
             }

@@ -14,6 +14,7 @@ import dev.holdfast.gateway.routing.RouteCondition;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.platform.secret.SecretFiles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,8 @@ public final class RouteSelector {
 
     /** Returns a selector for a table whose routes have no predicates. */
     public static RouteSelector withoutPredicates(RoutingTableHolder table) {
-        return new RouteSelector(table, new RouteCompiler(new RuleFactories(List.of(), List.of())), () -> 0);
+        return new RouteSelector(
+                table, new RouteCompiler(new RuleFactories(List.of(), List.of()), SecretFiles.NONE, () -> 0), () -> 0);
     }
 
     /**

@@ -1,8 +1,13 @@
 package dev.holdfast.gateway.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.holdfast.api.feed.ClusterRouting;
+import dev.holdfast.api.feed.FeedCluster;
 import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.secret.SecretFields;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.secret.Secret;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,9 +22,12 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +38,10 @@ import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the last known good routing state in a file that is replaced atomically and readable only by its owner. */
+/**
+ * Stores the last known good routing state in a file that is replaced atomically and readable only by its owner. The
+ * secrets of routes are encrypted (ADR 57). One thread at a time may read or write.
+ */
 public final class SnapshotFile {
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotFile.class);
@@ -47,6 +58,8 @@ public final class SnapshotFile {
     private final Path file;
     private final JsonMapper json = HoldfastJson.tolerantMapper();
     private final ObjectWriter writer;
+    private final Supplier<Optional<String>> token;
+    private volatile SnapshotCipher cipher;
 
     /**
      * The content of the file.
@@ -62,9 +75,13 @@ public final class SnapshotFile {
         }
     }
 
-    public SnapshotFile(Path file) {
+    /** @param token supplies the current token of the gateway, from which the encryption key is derived */
+    public SnapshotFile(Path file, Supplier<Optional<String>> token) {
+        this.token = token;
+        this.cipher = new SnapshotCipher(token.get());
         this.file = file.toAbsolutePath();
-        this.writer = json.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET);
+        this.writer =
+                HoldfastJson.writingSecrets(json, this::encrypt).writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET);
     }
 
     /**
@@ -82,7 +99,7 @@ public final class SnapshotFile {
                 quarantine("is empty");
                 return Optional.empty();
             }
-            return Optional.of(snapshot);
+            return Optional.of(new Snapshot(snapshot.format(), snapshot.writtenAt(), decrypt(snapshot.state())));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JacksonException e) {
@@ -106,6 +123,31 @@ public final class SnapshotFile {
                         + " the control services.");
             }
         }
+    }
+
+    private String encrypt(Secret secret) {
+        return cipher.encrypt(secret);
+    }
+
+    private RoutingState decrypt(RoutingState stored) {
+        Map<ClusterId, FeedCluster> clusters = new HashMap<>(stored.clusters());
+        clusters.replaceAll((id, cluster) -> {
+            ClusterRouting routing = SecretFields.map(cluster.routing(), cipher::decrypt);
+            if (SecretFields.of(routing, Optional.empty()).stream()
+                    .anyMatch(field -> field.secret().isMask())) {
+                log.error(
+                        "Cannot decrypt the secrets of cluster {} in snapshot {} with the current token; the routes that need them fail until a control service responds",
+                        id,
+                        file);
+            }
+            return cluster.withRouting(routing);
+        });
+        return stored.withClusters(clusters);
+    }
+
+    /** Returns whether the token was rotated after the last write, so that a restart could not decrypt the file. */
+    boolean hasOutdatedKey() {
+        return !cipher.uses(token.get());
     }
 
     private void quarantine(String reason) {
@@ -135,6 +177,9 @@ public final class SnapshotFile {
      * @throws JacksonException if writing the content fails, as on a full disk
      */
     public void write(RoutingState state, Instant now) throws IOException {
+        if (hasOutdatedKey()) {
+            cipher = new SnapshotCipher(token.get());
+        }
         Path parent = file.getParent();
         Files.createDirectories(parent);
         Path temporary = file.resolveSibling(file.getFileName() + ".new");

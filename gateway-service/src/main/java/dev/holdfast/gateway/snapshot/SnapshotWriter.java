@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,8 @@ public final class SnapshotWriter implements AutoCloseable {
 
     /** Causes such as a full disk do not clear quickly. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration KEY_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -63,6 +66,20 @@ public final class SnapshotWriter implements AutoCloseable {
     public void submit(RoutingState state) {
         if (pending.getAndSet(state) == null) {
             var _ = executor.schedule(this::write, untilNextWrite().toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Also writes the current state whenever the gateway's token has been rotated. */
+    public void rewriteAfterTokenRotation(Supplier<RoutingState> current) {
+        long millis = KEY_CHECK_INTERVAL.toMillis();
+        var _ = executor.scheduleWithFixedDelay(
+                () -> rewriteIfKeyIsOutdated(current), millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** A pending write will use the new key in any case. */
+    void rewriteIfKeyIsOutdated(Supplier<RoutingState> current) {
+        if (file.hasOutdatedKey() && pending.compareAndSet(null, current.get())) {
+            write();
         }
     }
 

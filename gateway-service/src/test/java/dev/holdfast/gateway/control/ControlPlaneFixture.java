@@ -80,7 +80,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
         }
         args.addAll(List.of(settings));
         RoutingFeedServer feed = new RoutingFeedServer(store);
-        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Credentials.NONE);
+        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Credentials.NONE, true);
         String[] all = args.toArray(String[]::new);
         ConfigurableApplicationContext shared = new SpringApplicationBuilder(GatewayConfiguration.class)
                 .web(WebApplicationType.NONE)

@@ -28,7 +28,7 @@ class RoutingFeedClientTest {
             servers.stream().map(RoutingFeedServer::address).toList();
     private final RoutingFeedClient client = new RoutingFeedClient(
             "gateway 1",
-            new FeedTransport(() -> addresses, Credentials.NONE),
+            new FeedTransport(() -> addresses, Credentials.NONE, true),
             RoutingState.EMPTY,
             Thread.ofPlatform().daemon().factory(),
             System::nanoTime);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.api.feed.RoutingState;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.LaterVersion;
+import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.health.NodeHealth;
@@ -16,6 +17,7 @@ import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
@@ -24,6 +26,7 @@ import dev.holdfast.model.traffic.Balancing;
 import dev.holdfast.model.traffic.Ejection;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.feed.RoutingProjection;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,6 +46,8 @@ class SnapshotFileTest {
 
     @TempDir
     private Path directory;
+
+    private String token = "first-token";
 
     private static RoutingState state() {
         Node node = TestClusters.node("n0", "a", 3, AdminState.DRAINING);
@@ -81,10 +87,12 @@ class SnapshotFileTest {
         Path path = directory.resolve("later.json");
         String later = LaterVersion.write(new SnapshotFile.Snapshot(2, NOW, state()));
         Files.writeString(path, later);
-        assertThat(new SnapshotFile(path).read().orElseThrow().state()).isEqualTo(state());
+        assertThat(new SnapshotFile(path, Optional::empty).read().orElseThrow().state())
+                .isEqualTo(state());
 
         Files.writeString(path, later.replace("\"CONFIRMED\"", "\"LATER\""));
-        assertThat(LaterVersion.write(new SnapshotFile(path).read().orElseThrow()))
+        assertThat(LaterVersion.write(
+                        new SnapshotFile(path, Optional::empty).read().orElseThrow()))
                 .contains("\"UNCONFIRMED\"");
     }
 
@@ -148,7 +156,55 @@ class SnapshotFileTest {
                         {"format": 2, "writtenAt": "%s", "state": %s}""".formatted(NOW, json.writeValueAsString(state()))));
     }
 
+    private static RoutingState stateWithSecrets() {
+        Route route = HoldfastJson.yamlMapper().readValue("""
+                predicates: ['Header=A, hidden']
+                filters: [{name: SetRequestHeader, args: {name: B, value: 'hidden, too'}}, 'AddRequestHeader=C, secret-file:c']
+                """, Route.class);
+        return RoutingProjection.of(new ClusterState(
+                new Revision(1),
+                List.of(),
+                Map.of(
+                        new ClusterId("c"),
+                        TestClusters.members(
+                                TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT, route),
+                                List.of(),
+                                List.of()))));
+    }
+
+    @Test
+    void encryptsSecrets() throws IOException {
+        file().write(stateWithSecrets(), NOW);
+
+        assertThat(directory.resolve("deep/snapshot.json")).content().doesNotContain("hidden", token, "***");
+        assertThat(file().read()).map(SnapshotFile.Snapshot::state).contains(stateWithSecrets());
+    }
+
+    @Test
+    void masksSecretsThatAnotherTokenEncryptedAndKeepsTheRest() throws IOException {
+        file().write(stateWithSecrets(), NOW);
+        token = "second-token";
+
+        assertThat(file().read())
+                .map(SnapshotFile.Snapshot::state)
+                .contains(SecretFields.map(stateWithSecrets(), secret -> Secret.of(secret.toString())));
+    }
+
+    @Test
+    void isRewrittenAfterTokenRotation() throws IOException {
+        SnapshotFile file = file();
+        file.write(stateWithSecrets(), NOW);
+        token = "second-token";
+
+        try (SnapshotWriter writer = new SnapshotWriter(
+                file, () -> NOW, Executors.newSingleThreadScheduledExecutor(), new SimpleMeterRegistry())) {
+            writer.rewriteIfKeyIsOutdated(SnapshotFileTest::stateWithSecrets);
+        }
+
+        assertThat(file().read()).map(SnapshotFile.Snapshot::state).contains(stateWithSecrets());
+    }
+
     private SnapshotFile file() {
-        return new SnapshotFile(directory.resolve("deep/snapshot.json"));
+        return new SnapshotFile(directory.resolve("deep/snapshot.json"), () -> Optional.of(token));
     }
 }

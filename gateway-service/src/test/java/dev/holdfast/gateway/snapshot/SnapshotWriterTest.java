@@ -37,7 +37,7 @@ class SnapshotWriterTest {
     @BeforeEach
     void start() {
         obstacle = directory.resolve("snapshot.json.new/in-the-way");
-        file = new SnapshotFile(directory.resolve("snapshot.json"));
+        file = new SnapshotFile(directory.resolve("snapshot.json"), Optional::empty);
         writer = new SnapshotWriter(file, InstantSource.system(), Executors.newSingleThreadScheduledExecutor(), meters);
     }
 

@@ -4,12 +4,14 @@ import dev.holdfast.health.dependency.DependencyStatus;
 import dev.holdfast.health.isolation.IsolationSettings;
 import dev.holdfast.health.opinion.NodeCheckState;
 import dev.holdfast.health.watch.RestoredState;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.signal.SignalSource;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
@@ -29,7 +31,7 @@ import reactor.core.publisher.Mono;
  * The observer of this replica. It starts once it has restored its previous opinions from the store, however long that
  * takes. Until then, it knows no nodes.
  */
-public final class LocalObserver implements SmartLifecycle {
+public final class LocalObserver implements SmartLifecycle, SignalSource {
 
     private static final Logger log = LoggerFactory.getLogger(LocalObserver.class);
 
@@ -105,6 +107,11 @@ public final class LocalObserver implements SmartLifecycle {
     /** Checks the node soon, unless it just had an extra check. */
     public void requestEarlyCheck(NodeId node) {
         currentRuntime().ifPresent(observer -> observer.scheduler().requestEarlyChecks(List.of(node)));
+    }
+
+    @Override
+    public List<Signal> signals() {
+        return currentRuntime().map(ObserverRuntime::signals).orElse(List.of());
     }
 
     @Override

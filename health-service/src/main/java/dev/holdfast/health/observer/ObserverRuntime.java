@@ -12,6 +12,7 @@ import dev.holdfast.health.verdict.ObserverAssignment;
 import dev.holdfast.health.watch.OpinionListener;
 import dev.holdfast.health.watch.OpinionTracker;
 import dev.holdfast.health.watch.RestoredState;
+import dev.holdfast.model.alert.Signal;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
@@ -180,6 +181,10 @@ final class ObserverRuntime implements OpinionListener, Disposable {
         return scheduler
                 .checkNow(node)
                 .switchIfEmpty(Mono.justOrEmpty(targets.get(node)).flatMap(prober::probeOnNewConnection));
+    }
+
+    List<Signal> signals() {
+        return resolver.signals();
     }
 
     OpinionTracker tracker() {

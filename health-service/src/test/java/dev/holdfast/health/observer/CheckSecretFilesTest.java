@@ -34,10 +34,14 @@ class CheckSecretFilesTest {
         world.advance(SETTLE);
         assertThat(world.opinionsOn("shop-1")).isEmpty();
         assertThat(world.health("shop-1").routable()).isTrue();
+        assertThat(observer.runtime.signals())
+                .singleElement()
+                .satisfies(signal -> assertThat(signal.summary()).contains("cluster shop", "secret-file:token"));
 
         Files.writeString(file, "second");
         world.advance(SETTLE);
-        assertThat(world.health("shop-1").status()).isEqualTo(HealthStatus.HEALTHY);
+        assertThat(world.opinionsOn("shop-1")).hasSize(3);
+        assertThat(observer.runtime.signals()).isEmpty();
         assertThat(observer.runtime
                         .target(new NodeId("shop-1"))
                         .flatMap(target -> target.check().authorization()))

@@ -80,11 +80,11 @@ public final class ArtifactStore {
         Path file = directory.resolve(artifact.sha256());
         Path tempFile = Files.createTempFile(directory, "", TEMP_SUFFIX);
         try {
-            downloader.download(tempFile, artifact.url());
+            downloader.download(tempFile, artifact.url().reveal());
             String digest = sha256(tempFile);
             if (!digest.equals(artifact.sha256())) {
-                throw new ArtifactException("checksum mismatch: " + HttpDownloader.redactedUrl(artifact.url())
-                        + " has SHA-256 " + digest + ", expected " + artifact.sha256());
+                throw new ArtifactException("checksum mismatch: " + artifact.url() + " has SHA-256 " + digest
+                        + ", expected " + artifact.sha256());
             }
             Files.setPosixFilePermissions(tempFile, PosixFilePermissions.fromString(WORLD_EXECUTABLE));
             DurableFile.moveIntoPlace(tempFile, file);

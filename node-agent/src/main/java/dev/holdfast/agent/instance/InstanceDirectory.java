@@ -7,6 +7,7 @@ import dev.holdfast.agent.process.ProcessGroup;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.secret.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class InstanceDirectory {
 
-    private static final JsonMapper JSON = HoldfastJson.tolerantMapper();
+    private static final JsonMapper JSON = HoldfastJson.writingSecrets(HoldfastJson.tolerantMapper(), Secret::reveal);
 
     private final Path directory;
 

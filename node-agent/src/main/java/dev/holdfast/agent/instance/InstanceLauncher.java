@@ -84,7 +84,7 @@ public final class InstanceLauncher {
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(INHERITED_VARIABLES);
         environment.put("HOME", directory.homeDirectory().toString());
-        environment.putAll(spec.environment());
+        spec.environment().forEach((name, value) -> environment.put(name, value.reveal()));
         environment.put("PORT", Integer.toString(spec.port()));
         return builder.start();
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.model.deployment.Artifact;
+import dev.holdfast.model.secret.SecretUrl;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,7 @@ class ArtifactStoreTest {
         Artifact missing = server.serveWith("/shop-1.sh", "", exchange -> exchange.sendResponseHeaders(404, -1));
 
         assertFetchFails(
-                new Artifact(URI.create(missing.url() + "?token=secret"), missing.sha256()),
+                new Artifact(SecretUrl.parse(missing.url() + "?token=secret"), missing.sha256()),
                 "/shop-1.sh: the server returned status 404");
     }
 

@@ -3,11 +3,11 @@ package dev.holdfast.agent.artifact;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.model.deployment.Artifact;
+import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.platform.authentication.TokenDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -53,7 +53,8 @@ public final class FileServer implements AutoCloseable {
             }
         });
         return new Artifact(
-                URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path), TokenDirectory.sha256(content));
+                SecretUrl.parse("http://127.0.0.1:" + server.getAddress().getPort() + path),
+                TokenDirectory.sha256(content));
     }
 
     /** Accepts the request and never responds. */

@@ -21,6 +21,7 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -136,7 +137,7 @@ class InstanceManagerIT {
         return new InstanceSpec(
                 artifact,
                 command,
-                Map.of("GREETING", "hello"),
+                Map.of("GREETING", Secret.of("hello")),
                 port,
                 new RegionId("eu"),
                 Optional.empty(),

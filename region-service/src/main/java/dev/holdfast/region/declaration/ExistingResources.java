@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 public record ExistingResources(
         Map<RegionId, List<ZoneId>> zones,
-        Map<String, ClusterId> routes,
+        Map<Route.MatchKey, ClusterId> routes,
         Map<Integer, ClusterId> listeners,
         Map<NodeId, ClusterId> nodes,
         Set<ClusterId> httpClusters,
@@ -59,7 +59,7 @@ public record ExistingResources(
         regions.forEach(region -> zones.put(region.id(), region.zones()));
         Map<NodeId, ClusterId> owners = new HashMap<>();
         nodes.forEach(node -> owners.put(node.id(), node.cluster()));
-        Map<String, ClusterId> routes = new HashMap<>();
+        Map<Route.MatchKey, ClusterId> routes = new HashMap<>();
         Map<Integer, ClusterId> listeners = new HashMap<>();
         Map<String, ClusterId> published = new HashMap<>();
         Set<ClusterId> httpClusters = new HashSet<>();

@@ -1,7 +1,9 @@
 package dev.holdfast.region.declaration;
 
+import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.route.RouteRuleValidator;
+import dev.holdfast.api.secret.SecretFields;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.RoutedClusterSpec;
@@ -10,6 +12,7 @@ import dev.holdfast.model.traffic.Retries;
 import dev.holdfast.model.traffic.Route;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -33,13 +36,14 @@ final class RouteValidator {
     }
 
     static void check(ClusterId id, ClusterSpec declared, ExistingResources existing, Violations violations) {
-        Map<String, String> fieldByKey = new HashMap<>();
+        Map<Route.MatchKey, String> fieldByKey = new HashMap<>();
         for (int i = 0; i < declared.routes().size(); i++) {
             Route route = declared.routes().get(i);
             if (route == null) {
                 continue;
             }
             String field = "routes[" + i + "]";
+            checkKeptTemplates(field, route, violations);
             String normalized = RoutePathNormalizer.normalize(route.pathPrefix());
             if (!normalized.equals(route.pathPrefix())) {
                 violations.add(field + ".pathPrefix", "must be in normalized form; use " + normalized);
@@ -51,9 +55,22 @@ final class RouteValidator {
                 ClusterId owner = existing.routes().get(key);
                 if (owner != null && !owner.equals(id)) {
                     violations.addConflict(
-                            ProblemCode.ROUTE_TAKEN, field, "route " + key + " is already used by cluster " + owner);
+                            ProblemCode.ROUTE_TAKEN, field, key + " is already used by cluster " + owner);
                 }
             });
+        }
+    }
+
+    /** A header value that was masked when the rules were validated may use a variable that no longer exists. */
+    private static void checkKeptTemplates(String field, Route route, Violations violations) {
+        if (SecretFields.of(route.filters(), Optional.empty()).stream()
+                .flatMap(found -> found.secret().inlineValue().stream())
+                .anyMatch(value -> value.contains("{"))) {
+            for (FieldError error : RouteRuleValidator.validate(route)) {
+                String path = field + "." + error.field();
+                violations.addIf(
+                        !violations.all().contains(new FieldError(path, error.message())), path, error.message());
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import dev.holdfast.platform.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.platform.discovery.ServiceId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.deployment.host.HostAgentClients;
@@ -46,9 +47,10 @@ class DeploymentConfiguration {
     }
 
     @Bean
-    HostAgentClients hostAgents(RestClient.Builder builder, DeploymentSettings settings, Credentials credentials) {
+    HostAgentClients hostAgents(
+            RestClient.Builder builder, DeploymentSettings settings, Credentials credentials, SecretFiles secrets) {
         return new HostAgentClients(
-                new HttpClients(builder, settings.connectTimeout(), credentials), settings.responseTimeout());
+                new HttpClients(builder, settings.connectTimeout(), credentials), settings.responseTimeout(), secrets);
     }
 
     @Bean
@@ -57,10 +59,11 @@ class DeploymentConfiguration {
     }
 
     @Bean
-    KubernetesDeployer kubernetesDeployer(KubernetesSettings settings, ExecutorService deploymentCalls) {
+    KubernetesDeployer kubernetesDeployer(
+            KubernetesSettings settings, ExecutorService deploymentCalls, SecretFiles secrets) {
         Map<RegionId, KubernetesClient> clients = new HashMap<>();
         settings.regions().forEach((region, clusterAccess) -> clients.put(region, settings.newClient(clusterAccess)));
-        return new KubernetesDeployer(clients, deploymentCalls, System::nanoTime);
+        return new KubernetesDeployer(clients, deploymentCalls, System::nanoTime, secrets);
     }
 
     @Bean

@@ -6,6 +6,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import java.util.List;
@@ -96,7 +97,7 @@ class RouteValidatorTest {
                 "{pathPrefix: /a/, predicates: ['Path=/a/{id:\\d{4}}/{*rest}'], filters: ['SetPath=/{id}{rest}']}"
             })
     void acceptsValidRoutesAndStoresThemUnchanged(String routes) {
-        JsonMapper json = HoldfastJson.jsonMapper();
+        JsonMapper json = HoldfastJson.writingSecrets(HoldfastJson.jsonMapper(), Secret::storedForm);
         ClusterSpec settings = declaration(routes).withIdAndNodes(Optional.empty(), List.of());
 
         assertThat(check(routes)).isEmpty();

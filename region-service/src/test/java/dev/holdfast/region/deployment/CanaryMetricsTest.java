@@ -10,6 +10,7 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
@@ -19,7 +20,6 @@ import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +55,7 @@ class CanaryMetricsTest {
                 2,
                 new Release(
                         "2",
-                        Optional.of(new Artifact(URI.create("http://artifacts.example/shop.jar"), "0".repeat(64))),
+                        Optional.of(new Artifact(SecretUrl.parse("http://artifacts.example/shop.jar"), "0".repeat(64))),
                         List.of("run"),
                         Map.of(),
                         Optional.empty()),

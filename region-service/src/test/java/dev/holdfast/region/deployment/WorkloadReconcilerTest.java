@@ -19,9 +19,12 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.InstrumentedStore;
@@ -43,7 +46,6 @@ import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +90,7 @@ class WorkloadReconcilerTest {
                         this::nanos,
                         new SimpleMeterRegistry()),
                 new HostDeployer(agents::clientFor, Runnable::run, this::nanos, LOST_AFTER),
-                new KubernetesDeployer(Map.of(), Runnable::run, this::nanos),
+                new KubernetesDeployer(Map.of(), Runnable::run, this::nanos, SecretFiles.NONE),
                 gateways,
                 () -> traffic,
                 () -> "i" + idSequence.incrementAndGet(),
@@ -142,7 +144,10 @@ class WorkloadReconcilerTest {
                                     Map.of(
                                             NORTH,
                                             new ApplicationSpec.RegionSettings(
-                                                    NODES, Map.of("LEVEL", "debug"), Optional.empty(), Resources.NONE)),
+                                                    NODES,
+                                                    Map.of("LEVEL", Secret.of("debug")),
+                                                    Optional.empty(),
+                                                    Resources.NONE)),
                                     RolloutPlan.DEFAULT,
                                     Duration.ofSeconds(5)),
                             Revision.NONE));
@@ -163,9 +168,9 @@ class WorkloadReconcilerTest {
                             number,
                             new Release(
                                     "1." + number,
-                                    Optional.of(new Artifact(URI.create("http://files/shop"), "a".repeat(64))),
+                                    Optional.of(new Artifact(SecretUrl.parse("http://files/shop"), "a".repeat(64))),
                                     List.of("{artifact}"),
-                                    Map.of("LEVEL", "info", "VERSION", "1." + number),
+                                    Map.of("LEVEL", Secret.of("info"), "VERSION", Secret.of("1." + number)),
                                     Optional.empty()),
                             RolloutPlan.DEFAULT,
                             DeploymentState.RUNNING,
@@ -250,7 +255,8 @@ class WorkloadReconcilerTest {
         assertAllInstancesServe(1);
         assertThat(instances()).extracting(Instance::host).contains(new HostId("host-1"), new HostId("host-2"));
         assertThat(agents.specs().values())
-                .allMatch(spec -> spec.environment().equals(Map.of("LEVEL", "debug", "VERSION", "1.1")));
+                .allMatch(spec ->
+                        spec.environment().equals(Map.of("LEVEL", Secret.of("debug"), "VERSION", Secret.of("1.1"))));
 
         deploy(2);
         runTicks(30);

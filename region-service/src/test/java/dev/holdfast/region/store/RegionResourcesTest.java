@@ -27,6 +27,8 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
@@ -47,7 +49,6 @@ import dev.holdfast.region.deployment.model.Scale;
 import dev.holdfast.region.evacuation.model.Evacuation;
 import dev.holdfast.region.safety.SafetyRule;
 import dev.holdfast.region.safety.SafetyRuleId;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -258,7 +259,7 @@ class RegionResourcesTest {
                         Map.of(
                                 NORTH,
                                 new ApplicationSpec.RegionSettings(
-                                        2, Map.of("LEVEL", "info"), Optional.empty(), Resources.NONE)),
+                                        2, Map.of("LEVEL", Secret.of("info")), Optional.empty(), Resources.NONE)),
                         RolloutPlan.DEFAULT,
                         Duration.ofSeconds(30)),
                 Revision.NONE);
@@ -270,7 +271,7 @@ class RegionResourcesTest {
                 number,
                 new Release(
                         "1." + number,
-                        Optional.of(new Artifact(URI.create("https://files.example/shop.jar"), "a".repeat(64))),
+                        Optional.of(new Artifact(SecretUrl.parse("https://files.example/shop.jar"), "a".repeat(64))),
                         List.of("java", "-jar", "{artifact}"),
                         Map.of(),
                         Optional.empty()),

@@ -79,7 +79,6 @@ public record BackupLocation(
                 && repository().location().equals(other.repository().location());
     }
 
-    /** Omits the secrets. */
     @Override
     public String toString() {
         return "repository " + repository().location() + " of cluster " + cluster

@@ -2,11 +2,15 @@ package dev.holdfast.api.feed;
 
 import dev.holdfast.model.id.ClusterId;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * A response of the routing feed: a snapshot, or a delta from the revision that the poll named. It contains no secrets.
+ * A response of the routing feed: a snapshot, or a delta from the revision that the poll named.
+ * Its only secrets are those of routes.
  *
  * @param stream identifies the sequence of states that this update belongs to; the next poll names it
  * @param snapshot whether {@code state} has all clusters. A snapshot includes every change that was committed before
@@ -27,5 +31,16 @@ public record RoutingUpdate(
 
     public RoutingUpdate {
         deleted = Set.copyOf(deleted);
+    }
+
+    /** Returns the update for a global gateway, which runs no filters and therefore must not receive their secrets. */
+    public RoutingUpdate withoutFilters() {
+        Map<ClusterId, FeedCluster> clusters = new HashMap<>(state.clusters());
+        clusters.replaceAll((_, cluster) -> cluster.routing() instanceof HttpRouting http
+                ? cluster.withRouting(http.withRoutes(http.routes().stream()
+                        .map(route -> route.withFilters(List.of()))
+                        .toList()))
+                : cluster);
+        return new RoutingUpdate(stream, snapshot, state.withClusters(clusters), deleted, observersSilentSince);
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.deployment.VariableName;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.secret.Secret;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -35,7 +36,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
 public record InstanceSpec(
         @NotNull @Valid Artifact artifact,
         @NotEmpty List<@NotNull @Pattern(regexp = NO_NUL_CHARACTER) String> command,
-        @NotNull Map<@VariableName String, @NotNull @Pattern(regexp = NO_NUL_CHARACTER) String> environment,
+        @NotNull Map<@VariableName String, @NotNull @Pattern(regexp = NO_NUL_CHARACTER) Secret> environment,
         @Min(1) @Max(65_535) int port,
         @NotNull RegionId region,
 
@@ -51,11 +52,5 @@ public record InstanceSpec(
     public InstanceSpec {
         command = requireNonNullElse(command, List.of());
         environment = requireNonNullElse(environment, Map.of());
-    }
-
-    /** Omits the values of the environment. */
-    @Override
-    public String toString() {
-        return "InstanceSpec[artifact=" + artifact + ", environment=" + environment.keySet() + ", port=" + port + "]";
     }
 }

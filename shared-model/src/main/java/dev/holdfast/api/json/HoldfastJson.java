@@ -3,6 +3,7 @@ package dev.holdfast.api.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretNotation;
 import dev.holdfast.model.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
@@ -67,8 +68,8 @@ public final class HoldfastJson {
      */
     public static JsonMapper writingSecrets(JsonMapper mapper, Function<Secret, String> form) {
         return mapper.rebuild()
-                .addModule(
-                        new SimpleModule("holdfast-secret-writer").addSerializer(Secret.class, new SecretWriter(form)))
+                .addModule(new SimpleModule("holdfast-secret-writer")
+                        .addSerializer(SecretNotation.class, new SecretWriter(form)))
                 .build();
     }
 
@@ -107,18 +108,18 @@ public final class HoldfastJson {
                 .addDeserializer(Duration.class, new DurationReader());
     }
 
-    private static final class SecretWriter extends StdSerializer<Secret> {
+    private static final class SecretWriter extends StdSerializer<SecretNotation> {
 
         private final Function<Secret, String> form;
 
         SecretWriter(Function<Secret, String> form) {
-            super(Secret.class);
+            super(SecretNotation.class);
             this.form = form;
         }
 
         @Override
-        public void serialize(Secret value, JsonGenerator generator, SerializationContext context) {
-            generator.writeString(form.apply(value));
+        public void serialize(SecretNotation value, JsonGenerator generator, SerializationContext context) {
+            context.writeValue(generator, value.toNotation(form));
         }
     }
 

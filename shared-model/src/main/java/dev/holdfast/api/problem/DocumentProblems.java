@@ -2,6 +2,7 @@ package dev.holdfast.api.problem;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.holdfast.model.secret.SecretUrl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -71,8 +72,8 @@ public final class DocumentProblems {
 
     /** Returns the subtypes that the nearest annotated supertype lists; none if the type is not polymorphic. */
     private static Stream<JsonSubTypes.Type> subtypes(Class<?> type) {
-        return Stream.ofNullable(AnnotationUtils.findAnnotation(type, JsonSubTypes.class))
-                .flatMap(listed -> Arrays.stream(listed.value()));
+        JsonSubTypes listed = AnnotationUtils.findAnnotation(type, JsonSubTypes.class);
+        return listed == null ? Stream.empty() : Arrays.stream(listed.value());
     }
 
     private static ProblemException unknownField(UnrecognizedPropertyException e) {
@@ -127,7 +128,8 @@ public final class DocumentProblems {
         if (Collection.class.isAssignableFrom(type)) {
             return "must be a list";
         }
-        if ((type.isRecord() && type.getRecordComponents().length > 1) || Map.class.isAssignableFrom(type)) {
+        if ((type.isRecord() && type.getRecordComponents().length > 1 && type != SecretUrl.class)
+                || Map.class.isAssignableFrom(type)) {
             return "must be an object";
         }
         return "must be a string";

@@ -3,6 +3,8 @@ package dev.holdfast.api.route;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.route.RuleType.Parameter;
 import dev.holdfast.api.route.RuleType.Phase;
+import dev.holdfast.api.secret.SecretFields;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.traffic.Route;
 import dev.holdfast.model.traffic.RouteRule;
 import java.net.InetAddress;
@@ -26,6 +28,9 @@ import java.util.stream.Collectors;
 public final class RouteRuleValidator {
 
     private static final int MAX_ARGUMENT_LENGTH = 4096;
+
+    /** Stands for a secret whose value is not known here. It is a valid header value and regular expression. */
+    private static final Secret UNKNOWN_VALUE = Secret.of("unknown");
 
     /** Notations of other proxies, which the factories would treat as literal text. */
     private static final Pattern NGINX_VARIABLE = Pattern.compile("\\$\\w");
@@ -101,7 +106,8 @@ public final class RouteRuleValidator {
 
     private void check(RouteRule rule, RuleType type) {
         require(used.add(type) || !ONCE_PER_ROUTE.contains(type), "may appear only once in a route");
-        Map<String, String> arguments = type.arguments(rule);
+        Map<String, String> arguments = type.arguments(
+                SecretFields.map(rule, secret -> secret.inlineValue().isPresent() ? secret : UNKNOWN_VALUE));
         for (Parameter parameter : type.parameters()) {
             String argument = arguments.get(parameter.name());
             try {
@@ -109,7 +115,15 @@ public final class RouteRuleValidator {
                     checkArgument(parameter.type(), argument, arguments);
                 }
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("argument " + parameter.name() + " " + e.getMessage(), e);
+                String message = "argument " + parameter.name() + " " + e.getMessage();
+                boolean isSecret =
+                        rule.secret().isPresent() && type.parameters().indexOf(parameter) == RouteRule.SECRET_POSITION;
+                throw new IllegalArgumentException(
+                        isSecret
+                                ? message.replace(" (got " + argument + ")", "")
+                                        .replace(" (got \"" + argument + "\")", "")
+                                : message,
+                        e);
             }
         }
     }

@@ -3,7 +3,6 @@ package dev.holdfast.api.route;
 import dev.holdfast.model.traffic.RouteRule;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -120,6 +119,7 @@ public enum RuleType {
      * Returns the arguments of a rule in either notation by parameter name, with lists joined by commas.
      *
      * @throws IllegalArgumentException if an argument is missing, unknown or surplus
+     * @throws IllegalStateException if the secret of the rule is the mask or a reference
      */
     public Map<String, String> arguments(RouteRule rule) {
         List<String> values =
@@ -135,6 +135,9 @@ public enum RuleType {
             arguments.put(parameters.get(i).name(), values.get(i));
         }
         rule.args().forEach((key, value) -> arguments.put(parameterName(key), value));
+        rule.secret()
+                .ifPresent(secret ->
+                        arguments.put(parameters.get(RouteRule.SECRET_POSITION).name(), secret.reveal()));
         for (Parameter parameter : parameters) {
             if (parameter.required() && !arguments.containsKey(parameter.name())) {
                 throw new IllegalArgumentException(
@@ -147,14 +150,9 @@ public enum RuleType {
     private String parameterName(String key) {
         return parameters.stream()
                 .map(Parameter::name)
-                .filter(name -> relaxed(name).equals(relaxed(key)))
+                .filter(name -> RouteRule.relaxedName(name).equals(RouteRule.relaxedName(key)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("has no argument " + key + "; the form is " + usage()));
-    }
-
-    /** Spring binds {@code from-header} like {@code fromHeader}. */
-    private static String relaxed(String name) {
-        return name.replace("-", "").toLowerCase(Locale.ROOT);
     }
 
     private String usage() {

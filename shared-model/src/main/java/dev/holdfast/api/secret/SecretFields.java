@@ -2,6 +2,7 @@ package dev.holdfast.api.secret;
 
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretNotation;
 import dev.holdfast.model.secret.SecretScope;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -65,7 +66,7 @@ public final class SecretFields {
             }
             String reason = field.stored().isEmpty()
                     ? "no secret is stored for this field, or its list item cannot be identified"
-                    : "the stored secret would be sent to another scheme, host or port";
+                    : "the stored secret would be sent to another URL or server";
             errors.accept(
                     field.path(), "the masked value cannot be reused because " + reason + "; send the full secret");
             return field.secret();
@@ -139,7 +140,9 @@ public final class SecretFields {
         for (int i = 0; i < components.length; i++) {
             Object value = values.get(i);
             if (value != null) {
-                String field = (path.isEmpty() ? "" : path + ".") + components[i].getName();
+                String field = record instanceof SecretNotation
+                        ? path
+                        : (path.isEmpty() ? "" : path + ".") + components[i].getName();
                 result.set(i, visit(field, value, pairField(value, before, i), redirected));
             }
         }

@@ -4,13 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A credential in a document. It is a string in one of three forms:
  *
  * <ul>
- *   <li>{@code secret-file:NAME} refers to a file, which a control service reads when it needs the value.
+ *   <li>{@code secret-file:NAME} refers to a file, which is read whenever the value is needed.
  *   <li>{@code ***} is the mask. In a request, it stands for the stored secret.
  *   <li>Any other string is the value itself.
  * </ul>
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #toString} and every mapper write a value as the mask, unless the mapper is configured to write secrets.
  * Immutable.
  */
-public final class Secret {
+public final class Secret implements SecretNotation {
 
     /** The start of a reference to a file. */
     public static final String FILE_PREFIX = "secret-file:";
@@ -51,7 +52,7 @@ public final class Secret {
     }
 
     /**
-     * Returns the value. Control services call {@code SecretFiles.reveal} instead, which also reads references.
+     * Returns the value. Where the secret can be a reference, call {@code SecretFiles.reveal} instead.
      *
      * @throws IllegalStateException if this is the mask or a reference
      */
@@ -70,6 +71,11 @@ public final class Secret {
             throw new IllegalStateException("cannot store " + this + " in place of a secret");
         }
         return text;
+    }
+
+    @Override
+    public String toNotation(Function<Secret, String> form) {
+        return form.apply(this);
     }
 
     /** Returns the reference, or else the mask. */

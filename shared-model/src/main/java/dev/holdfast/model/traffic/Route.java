@@ -3,15 +3,18 @@ package dev.holdfast.model.traffic;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.id.Identity;
+import dev.holdfast.model.secret.SecretScope;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -23,9 +26,11 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param host host name, {@code *.domain}, or {@code *} for any host. The most specific match wins. Defaults to
  *     {@code *}.
  * @param pathPrefix prefix of whole path segments. The longest match wins. Defaults to {@code /}.
- * @param predicates Spring Cloud Gateway predicates that must all match, such as {@code Method=GET}. Defaults to none.
+ * @param predicates Spring Cloud Gateway predicates that must all match, such as {@code Method=GET}. The regular
+ *     expressions of {@code Header}, {@code Cookie} and {@code Query} are shown as {@code ***}. Defaults to none.
  * @param order rank among the routes with the same host and path prefix, lowest first. Defaults to 0.
- * @param filters Spring Cloud Gateway filters, such as {@code StripPrefix=1}. Defaults to none.
+ * @param filters Spring Cloud Gateway filters, such as {@code StripPrefix=1}. The values of headers are shown as
+ *     {@code ***}. Defaults to none.
  * @param nodes labels that a node must have to receive these requests. Defaults to none.
  * @param priority load shedding priority. {@code LOW} is rejected first. Defaults to {@code NORMAL}.
  * @param rateLimit rate limit per client. Defaults to none.
@@ -72,7 +77,7 @@ public record Route(
         Boolean allowHttp,
         Optional<@Valid FixedResponse> response,
         Optional<@Valid FixedResponse> fallback)
-        implements RouteBuilder.With {
+        implements RouteBuilder.With, SecretScope {
 
     public static final String ANY_HOST = "*";
 
@@ -121,23 +126,33 @@ public record Route(
         return id.orElseGet(() -> host + pathPrefix);
     }
 
+    @Override
+    public Optional<String> secretKey() {
+        return Optional.of(name());
+    }
+
     /** Returns whether the route shares its requests with other routes through a {@code Weight} predicate. */
     public boolean hasWeight() {
         return predicates.stream().anyMatch(rule -> rule != null && rule.name().equals(RouteRule.WEIGHT));
     }
 
-    /**
-     * Describes the requests that the route matches, such as {@code shop.example/api [Method=GET]}. No two routes may
-     * have the same key. Empty for a weighted route, which is meant to overlap with others.
-     */
-    public Optional<String> matchKey() {
-        List<String> conditions =
-                predicates.stream().map(String::valueOf).sorted().toList();
+    /** The requests that a route matches. No two routes may have the same key. */
+    public record MatchKey(String host, String pathPrefix, Set<RouteRule> predicates) {
+
+        /** Returns a description with secrets masked, such as {@code route shop.example/api [Method=GET]}. */
+        @Override
+        public String toString() {
+            List<String> conditions =
+                    predicates.stream().map(String::valueOf).sorted().toList();
+            return "route " + host + pathPrefix + (conditions.isEmpty() ? "" : " " + conditions);
+        }
+    }
+
+    /** Returns empty for a weighted route, which is meant to overlap with others. */
+    public Optional<MatchKey> matchKey() {
         String prefix = pathPrefix.length() > 1 && pathPrefix.endsWith("/")
                 ? pathPrefix.substring(0, pathPrefix.length() - 1)
                 : pathPrefix;
-        return hasWeight()
-                ? Optional.empty()
-                : Optional.of(host + prefix + (conditions.isEmpty() ? "" : " " + conditions));
+        return hasWeight() ? Optional.empty() : Optional.of(new MatchKey(host, prefix, new HashSet<>(predicates)));
     }
 }

@@ -1,14 +1,22 @@
 package dev.holdfast.model.traffic;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretNotation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +27,26 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the factory
  * @param values the positional arguments of the shortcut notation
  * @param args the named arguments of the expanded notation; the elements of a list are joined with commas
+ * @param secret the second argument, if it can be a credential. {@code values} or {@code args} has the mask in its place
  */
-public record RouteRule(String name, List<String> values, Map<String, String> args) {
+public record RouteRule(String name, List<String> values, Map<String, String> args, Optional<Secret> secret)
+        implements SecretNotation {
 
     /** The name of the predicate that splits requests between routes. */
     public static final String WEIGHT = "Weight";
+
+    /** The position of a secret among the arguments. */
+    public static final int SECRET_POSITION = 1;
+
+    /** The name of the secret argument of each factory that sets or matches a header, cookie or query parameter. */
+    private static final Map<String, String> SECRET_ARGUMENTS = Map.of(
+            "AddRequestHeader", "value",
+            "SetRequestHeader", "value",
+            "AddResponseHeader", "value",
+            "SetResponseHeader", "value",
+            "Header", "regexp",
+            "Cookie", "regexp",
+            "Query", "regexp");
 
     public RouteRule {
         values = List.copyOf(values);
@@ -40,15 +63,31 @@ public record RouteRule(String name, List<String> values, Map<String, String> ar
     public static RouteRule parse(Object notation) {
         if (notation instanceof String shortcut) {
             String[] parts = shortcut.split("=", 2);
-            return new RouteRule(parts[0].strip(), parts.length == 1 ? List.of() : splitList(parts[1]), Map.of());
+            String name = parts[0].strip();
+            List<String> values = new ArrayList<>(parts.length == 1 ? List.of() : splitList(parts[1]));
+            Optional<Secret> secret = SECRET_ARGUMENTS.containsKey(name) && values.size() > SECRET_POSITION
+                    ? Optional.of(Secret.of(values.set(SECRET_POSITION, Secret.MASK.toString())))
+                    : Optional.empty();
+            return new RouteRule(name, values, Map.of(), secret);
         }
         if (notation instanceof Map<?, ?> fields
                 && fields.get("name") instanceof String name
                 && Set.of("name", "args").containsAll(fields.keySet())
                 && (fields.containsKey("args") ? fields.get("args") : Map.of()) instanceof Map<?, ?> named) {
             Map<String, String> args = new TreeMap<>();
-            named.forEach((key, value) -> args.put(key.toString(), toArgument(key, value)));
-            return new RouteRule(name, List.of(), args);
+            String secretName = SECRET_ARGUMENTS.get(name);
+            Optional<Secret> secret = Optional.empty();
+            for (Map.Entry<?, ?> entry : named.entrySet()) {
+                String key = String.valueOf(entry.getKey());
+                String argument = toArgument(key, entry.getValue());
+                if (secretName != null && relaxedName(key).equals(secretName)) {
+                    secret = Optional.of(Secret.of(argument));
+                    args.put(secretName, Secret.MASK.toString());
+                } else {
+                    args.put(key, argument);
+                }
+            }
+            return new RouteRule(name, List.of(), args, secret);
         }
         throw new IllegalArgumentException(
                 "must be a string such as \"StripPrefix=1\", or an object with only the fields name and args");
@@ -63,6 +102,11 @@ public record RouteRule(String name, List<String> values, Map<String, String> ar
                 : value.toString();
     }
 
+    /** Returns the form in which names of arguments are compared. Spring binds {@code from-header} like {@code fromHeader}. */
+    public static String relaxedName(String argument) {
+        return argument.replace("-", "").toLowerCase(Locale.ROOT);
+    }
+
     /** Splits at commas, strips each element and omits empty ones, as Spring Cloud Gateway does. */
     public static List<String> splitList(String text) {
         return Arrays.stream(text.split(",", -1))
@@ -71,15 +115,24 @@ public record RouteRule(String name, List<String> values, Map<String, String> ar
                 .toList();
     }
 
-    /** Returns the form that {@link #parse} accepts. */
+    /** Returns the form that {@link #parse} accepts, with the secret masked. */
     @JsonValue
     public Object toNotation() {
+        return toNotation(Secret::toString);
+    }
+
+    @Override
+    public Object toNotation(Function<Secret, String> form) {
         if (args.isEmpty()) {
-            return values.isEmpty() ? name : name + "=" + String.join(", ", values);
+            List<String> all = new ArrayList<>(values);
+            secret.ifPresent(present -> all.set(SECRET_POSITION, form.apply(present)));
+            return all.isEmpty() ? name : name + "=" + String.join(", ", all);
         }
+        Map<String, String> all = new TreeMap<>(args);
+        secret.ifPresent(present -> all.put(requireNonNull(SECRET_ARGUMENTS.get(name)), form.apply(present)));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", name);
-        fields.put("args", args);
+        fields.put("args", all);
         return fields;
     }
 

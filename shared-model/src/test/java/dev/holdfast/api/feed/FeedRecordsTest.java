@@ -16,10 +16,13 @@ class FeedRecordsTest {
         StoredFormat.verify("routing-feed", RoutingUpdate.class);
     }
 
-    /** A gateway needs only the secrets that it sends itself. */
+    /** A gateway needs only the secrets that it sends or matches itself. */
     @Test
-    void containsSecretsOnlyInRouteFilters() {
-        assertThat(pathsTo("Secret")).allMatch(path -> path.contains(".routes.filters."));
+    void containsSecretsOnlyInRouteRules() {
+        assertThat(pathsTo("Secret"))
+                .isNotEmpty()
+                .allMatch(
+                        path -> path.endsWith(".routes.filters.secret") || path.endsWith(".routes.predicates.secret"));
     }
 
     @Test

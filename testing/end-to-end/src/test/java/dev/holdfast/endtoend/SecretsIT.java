@@ -46,6 +46,8 @@ class SecretsIT {
 
     private static final String HTTP_CLUSTER = """
             {"check": {"authorization": "s3cr3t-check", "http": {"headers": {"X-Api-Key": "s3cr3t-header"}}},
+             "routes": [{"host": "secret.example", "predicates": ["Header=X-Key, s3cr3t-predicate"],
+                         "filters": ["SetRequestHeader=Authorization, s3cr3t-filter"]}],
              "restart": {"url": "http://RECEIVER/restart", "authorization": "s3cr3t-restart"}}""";
 
     private static final String WEBHOOK_CLUSTER = """

@@ -2,11 +2,13 @@ package dev.holdfast.platform.feed;
 
 import dev.holdfast.api.feed.RoutingPoll;
 import dev.holdfast.api.feed.RoutingUpdate;
+import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.api.version.Version;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.signal.ProcessSource;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletResponse;
@@ -68,7 +70,7 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
     record Acknowledgment(String gateway, Revision revision, Duration age) {}
 
     RoutingFeedController(RoutingFeed feed, JsonMapper mapper, LongSupplier nanoClock) {
-        this.mapper = mapper;
+        this.mapper = HoldfastJson.writingSecrets(mapper, Secret::storedForm);
         this.feed = feed;
         this.nanoClock = nanoClock;
     }
@@ -80,6 +82,7 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
             @RequestParam(defaultValue = "0") long applied,
             @RequestParam(defaultValue = "") String stream,
             @RequestParam(defaultValue = "0") long after,
+            @RequestParam(defaultValue = "true") boolean filters,
             @RequestHeader(name = HttpHeaders.ACCEPT, defaultValue = "") String accept,
             @RequestHeader(name = Version.HEADER, defaultValue = "") String version,
             HttpServletResponse response)
@@ -92,15 +95,20 @@ final class RoutingFeedController implements ApplicationListener<ContextClosedEv
         }
         RoutingPoll poll = new RoutingPoll(gateway, revision("applied", applied), stream, revision("after", after));
         acknowledge(poll, Version.parse(version));
-        RoutingUpdate first = feed.poll(poll);
+        RoutingUpdate first = next(poll, filters);
         boolean streaming = accept.contains(MediaType.APPLICATION_NDJSON_VALUE);
         response.setContentType(streaming ? MediaType.APPLICATION_NDJSON_VALUE : MediaType.APPLICATION_JSON_VALUE);
-        UpdateStream.Source rest = () -> streaming && !stopping ? Optional.of(feed.poll(poll)) : Optional.empty();
+        UpdateStream.Source rest = () -> streaming && !stopping ? Optional.of(next(poll, filters)) : Optional.empty();
         try {
             UpdateStream.write(poll, first, rest, mapper, response.getOutputStream());
         } catch (IOException e) {
             log.debug("Gateway {} has closed its routing feed: {}", gateway, e.getMessage());
         }
+    }
+
+    private RoutingUpdate next(RoutingPoll poll, boolean filters) throws InterruptedException {
+        RoutingUpdate update = feed.poll(poll);
+        return filters ? update : update.withoutFilters();
     }
 
     /** Ends the streams, because a graceful shutdown waits for them. */

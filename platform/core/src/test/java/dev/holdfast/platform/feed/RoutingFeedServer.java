@@ -8,6 +8,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.json.LaterVersion;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.io.IOException;
@@ -28,8 +29,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Serves the routing feed of a store on a loopback port, in place of a control service. Accepts any token. */
 public final class RoutingFeedServer implements AutoCloseable {
 
-    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
-    private static final Pattern QUERY = Pattern.compile("gateway=(.*)&applied=(.*)&stream=(.*)&after=(.*)");
+    private static final JsonMapper JSON = HoldfastJson.writingSecrets(HoldfastJson.jsonMapper(), Secret::storedForm);
+    private static final Pattern QUERY =
+            Pattern.compile("gateway=(.*)&applied=(.*)&stream=(.*)&after=(\\d*)(&filters=false)?");
 
     static {
         // Otherwise, delayed ACKs add 40 ms to a response.

@@ -33,8 +33,11 @@ import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
+import dev.holdfast.model.topology.HttpClusterSpec;
+import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -304,6 +307,31 @@ class RoutingFeedTest {
     }
 
     @Test
+    void sendsSecretsOfFiltersOnlyToGatewaysThatRunThem() throws Exception {
+        Route route = HoldfastJson.yamlMapper()
+                .readValue("{predicates: ['Header=A, matched'], filters: ['SetRequestHeader=B, sent']}", Route.class);
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
+                    .about(BLOG));
+            return change.put(new Cluster(BLOG, HttpClusterSpec.DEFAULT.withRoutes(List.of(route)), Revision.NONE));
+        });
+        snapshot();
+        MockMvc mvc = MockMvcBuilders.standaloneSetup(
+                        new RoutingFeedController(feed, HoldfastJson.jsonMapper(), System::nanoTime))
+                .build();
+        String url = RoutingUpdate.PATH + "?" + FIRST_POLL.query();
+
+        assertThat(mvc.perform(get(url)).andReturn().getResponse().getContentAsString())
+                .contains("A, matched", "B, sent");
+        assertThat(mvc.perform(get(url + "&filters=false"))
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsString())
+                .contains("A, matched")
+                .doesNotContain("B, ");
+    }
+
+    @Test
     void controllerServesPollsAndRejectsInvalidParameters() throws Exception {
         RoutingUpdate snapshot = snapshot();
         MockMvc mvc = MockMvcBuilders.standaloneSetup(
@@ -393,13 +421,20 @@ class RoutingFeedTest {
                     .withHooks(HookRuns.NONE.with(List.of(run))));
         });
 
-        String sent = json.writeValueAsString(snapshot());
+        String sent = HoldfastJson.writingSecrets(json, Secret::storedForm).writeValueAsString(snapshot());
 
         assertThat(sent).doesNotContain("SECRET");
         assertThat(json.readValue(sent, RoutingUpdate.class).state().clusters())
                 .hasEntrySatisfying(wiki, cluster -> {
                     assertThat(((HttpRouting) cluster.routing()).check().path()).isEqualTo("/up");
                     assertThat(cluster.status().dependsOn()).containsExactly(SHOP);
+                    assertThat(cluster.status()
+                                    .spares()
+                                    .orElseThrow()
+                                    .activating()
+                                    .getFirst()
+                                    .blocked())
+                            .isPresent();
                 })
                 .hasEntrySatisfying(BLOG, cluster -> {
                     assertThat(((PostgresRouting) cluster.routing()).listeners().readWrite())
@@ -409,13 +444,6 @@ class RoutingFeedTest {
                                     .flatMap(PrimaryStatus::blocked)
                                     .map(PrimaryStatus.Blocked::code))
                             .contains(Rejection.Code.VERIFICATION_FAILED);
-                    assertThat(cluster.status()
-                                    .spares()
-                                    .orElseThrow()
-                                    .activating()
-                                    .getFirst()
-                                    .blocked())
-                            .isPresent();
                 });
     }
 }

@@ -13,6 +13,7 @@ import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.secret.Secret;
+import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.model.traffic.RouteRule;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
@@ -59,7 +60,8 @@ public class OpenApiConfiguration {
         schemas.replaceWithSchema(
                 RouteRule.class,
                 new ComposedSchema().addOneOfItem(new StringSchema()).addOneOfItem(expandedRule));
-        schemas.replaceWithSchema(Secret.class, new StringSchema().example("secret-file:shop/token"));
+        schemas.replaceWithSchema(Secret.class, new StringSchema());
+        schemas.replaceWithSchema(SecretUrl.class, new StringSchema().example("https://files.example.com/shop.jar"));
         schemas.replaceWithSchema(Lsn.class, new StringSchema().example("16/B374D848"));
         schemas.replaceWithSchema(Endpoint.class, new StringSchema().example("10.0.0.7:8080"));
         schemas.replaceWithSchema(DnsName.class, new StringSchema().example("orders.example.org."));

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * The files to which secrets in declarations can refer. Only the control services read them.
+ * The files to which secrets in declarations can refer. Control services and gateways read them.
  *
  * @param directory contains the file of {@code secret-file:NAME}. Anyone who can declare a resource can use every file
  *     in it, so it must not contain the installation's own tokens and keys. Default: references are rejected

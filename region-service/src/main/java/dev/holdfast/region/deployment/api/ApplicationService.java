@@ -25,7 +25,6 @@ import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +53,7 @@ final class ApplicationService {
         return new ApplicationView(
                 application.cluster(),
                 application.version(),
-                application.settings().withMaskedSecrets(),
+                application.settings(),
                 ApplicationStatus.of(view, application));
     }
 
@@ -104,8 +103,7 @@ final class ApplicationService {
                 cluster.spec(),
                 change.regions().stream().map(Region::id).toList(),
                 violations);
-        ApplicationSpec resolved =
-                ApplicationSecrets.resolve(declared, existing.map(Application::settings), violations);
+        ApplicationSpec resolved = documents.keepSecrets(declared, existing.map(Application::settings), violations);
         violations.throwIfAny();
         Application desired = new Application(
                 id,
@@ -174,10 +172,7 @@ final class ApplicationService {
 
     private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {
         Optional<ApplicationSpec> previous = before.map(Application::settings);
-        Map<String, Object> changes = new LinkedHashMap<>(documents.diff(
-                previous.map(ApplicationSpec::withMaskedSecrets),
-                after.settings().withMaskedSecrets()));
-        changes.putAll(ApplicationSecrets.describeChanges(previous, after.settings()));
+        Map<String, Object> changes = documents.diff(previous, after.settings());
         String message = before.isEmpty()
                 ? "Application " + after.cluster() + " was created"
                 : "Application " + after.cluster() + " was updated: " + DocumentDiff.describe(changes);

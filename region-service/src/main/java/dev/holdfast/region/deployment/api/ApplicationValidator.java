@@ -53,7 +53,7 @@ public final class ApplicationValidator {
             regional.scaling().ifPresent(scaling -> checkScaling(field + ".scaling", scaling, violations));
             regional.environment().forEach((name, value) -> {
                 TextValidator.check(field + ".environment", name, violations);
-                TextValidator.check(field + ".environment", value, violations);
+                value.inlineValue().ifPresent(text -> TextValidator.check(field + ".environment", text, violations));
             });
         });
         check("rollout", declared.rollout(), declared, violations);

@@ -113,11 +113,25 @@ final class DeploymentService {
         change.record(JournalEntry.of(EventType.DEPLOYMENT_STARTED, started.startedBy(), message)
                 .about(started.application())
                 .with(Map.of(
-                        "release",
-                        documents.toFieldMap(started.release().withMaskedSecrets()),
-                        "rollout",
-                        documents.toFieldMap(plan))));
+                        "release", documents.toFieldMap(started.release()), "rollout", documents.toFieldMap(plan))));
         return acceptedResponse(change.put(RegionResources.DEPLOYMENT, started));
+    }
+
+    /**
+     * Takes masked secrets from the latest release with the same version, or else from the latest release. Resending an
+     * earlier release therefore does not combine its version with the values of a later one.
+     *
+     * @param recent the releases of the application's recent deployments, newest first
+     */
+    private Release keepSecrets(Release declared, List<Release> recent, Violations violations) {
+        // Gives errors the path that the release has in the request.
+        record Request(Release release) {}
+        Optional<Request> stored = recent.stream()
+                .filter(release -> release.version().equals(declared.version()))
+                .findFirst()
+                .or(() -> recent.stream().findFirst())
+                .map(Request::new);
+        return documents.keepSecrets(new Request(declared), stored, violations).release();
     }
 
     /** Exceeds every running release, including those of a deleted application with the same ID. */
@@ -190,7 +204,7 @@ final class DeploymentService {
         }
     }
 
-    private static Optional<Release> resolveRelease(StateView view, DeploymentRequest request, Violations violations) {
+    private Optional<Release> resolveRelease(StateView view, DeploymentRequest request, Violations violations) {
         if (request.release().isPresent() == request.redeploy().isPresent()) {
             violations.add(
                     "release",
@@ -203,7 +217,7 @@ final class DeploymentService {
                     Workloads.deployments(view, request.application(), Long.MAX_VALUE, RECENT_DEPLOYMENTS).stream()
                             .map(Deployment::release)
                             .toList();
-            return Optional.of(ApplicationSecrets.resolve(request.release().get(), recent, violations));
+            return Optional.of(keepSecrets(request.release().get(), recent, violations));
         }
         Deployment earlier = require(view, request.redeploy().get());
         if (!earlier.application().equals(request.application())) {

@@ -80,7 +80,7 @@ public record DeploymentView(
         return new DeploymentView(
                 deployment.id(),
                 deployment.application(),
-                deployment.release().withMaskedSecrets(),
+                deployment.release(),
                 deployment.plan(),
                 deployment.state(),
                 deployment.regions().entrySet().stream()

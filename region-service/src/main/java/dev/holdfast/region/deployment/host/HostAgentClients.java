@@ -4,6 +4,7 @@ import dev.holdfast.api.host.HostApi;
 import dev.holdfast.api.version.ProcessView;
 import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.client.HttpClients;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.platform.signal.ProcessSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,15 +17,18 @@ public final class HostAgentClients implements ProcessSource {
 
     private final HttpClients clients;
     private final Duration responseTimeout;
+    private final SecretFiles secrets;
     private final Map<Endpoint, HostApi> agents = new ConcurrentHashMap<>();
 
-    public HostAgentClients(HttpClients clients, Duration responseTimeout) {
+    public HostAgentClients(HttpClients clients, Duration responseTimeout, SecretFiles secrets) {
         this.clients = clients;
+        this.secrets = secrets;
         this.responseTimeout = responseTimeout;
     }
 
     public HostApi clientFor(Endpoint agent) {
-        return agents.computeIfAbsent(agent, address -> clients.agentClient(HostApi.class, address, responseTimeout));
+        return agents.computeIfAbsent(
+                agent, address -> clients.agentClient(HostApi.class, address, responseTimeout, secrets));
     }
 
     @Override

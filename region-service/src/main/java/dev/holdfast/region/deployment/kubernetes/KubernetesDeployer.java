@@ -3,6 +3,8 @@ package dev.holdfast.region.deployment.kubernetes;
 import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.secret.SecretFileException;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.region.deployment.decision.ObservedPods;
 import dev.holdfast.region.deployment.model.PodSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -51,6 +53,7 @@ public final class KubernetesDeployer implements AutoCloseable {
 
     private final Map<RegionId, Target> targets;
     private final Executor executor;
+    private final SecretFiles secrets;
     private final LongSupplier nanoClock;
     private final Set<RegionId> unconfiguredRegions = ConcurrentHashMap.newKeySet();
 
@@ -93,10 +96,12 @@ public final class KubernetesDeployer implements AutoCloseable {
     }
 
     /** @param clients one client per region; closed when this object is closed */
-    public KubernetesDeployer(Map<RegionId, KubernetesClient> clients, Executor executor, LongSupplier nanoClock) {
+    public KubernetesDeployer(
+            Map<RegionId, KubernetesClient> clients, Executor executor, LongSupplier nanoClock, SecretFiles secrets) {
         this.targets = clients.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> new Target(each.getValue())));
         this.executor = executor;
+        this.secrets = secrets;
         this.nanoClock = nanoClock;
     }
 
@@ -191,7 +196,7 @@ public final class KubernetesDeployer implements AutoCloseable {
                     }
                     observed.put(key, reconcile(target, each, Optional.ofNullable(existing.get(key))));
                     target.logOnChange(subject, "");
-                } catch (KubernetesClientException | UndeployableReleaseException e) {
+                } catch (KubernetesClientException | UndeployableReleaseException | SecretFileException e) {
                     target.logOnChange(subject, String.valueOf(e.getMessage()));
                 } catch (RuntimeException e) {
                     // An unexpected failure in one release must not block the others.
@@ -233,7 +238,7 @@ public final class KubernetesDeployer implements AutoCloseable {
             return new ObservedPods(existing.isPresent(), running, Set.of());
         }
         DesiredPods.Spec spec = desired.spec().get();
-        ReleaseManifests manifests = ReleaseManifests.of(pods, spec);
+        ReleaseManifests manifests = ReleaseManifests.of(pods, spec, secrets);
         int replicas = spec.autoscalerMinReplicas().isPresent() && running > 0 ? running : pods.replicas();
         boolean changed = existing.map(deployment -> deployment.getMetadata().getAnnotations())
                 .filter(annotations -> manifests.digest().equals(annotations.get(ReleaseManifests.DIGEST_ANNOTATION)))

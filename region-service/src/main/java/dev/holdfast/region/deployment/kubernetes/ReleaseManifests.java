@@ -3,6 +3,7 @@ package dev.holdfast.region.deployment.kubernetes;
 import dev.holdfast.model.check.CheckType;
 import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.postgres.Digest;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Container;
 import dev.holdfast.region.deployment.model.PodSet;
@@ -57,8 +58,8 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         others = List.copyOf(others);
     }
 
-    static ReleaseManifests of(PodSet pods, DesiredPods.Spec spec) {
-        return new Generator(pods, spec, spec.release().container().orElseThrow()).generate();
+    static ReleaseManifests of(PodSet pods, DesiredPods.Spec spec, SecretFiles secrets) {
+        return new Generator(pods, spec, spec.release().container().orElseThrow(), secrets).generate();
     }
 
     String digest() {
@@ -82,7 +83,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                 .build();
     }
 
-    private record Generator(PodSet pods, DesiredPods.Spec spec, Container container) {
+    private record Generator(PodSet pods, DesiredPods.Spec spec, Container container, SecretFiles secrets) {
 
         ReleaseManifests generate() {
             List<HasMetadata> others =
@@ -157,7 +158,9 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
 
         private List<EnvVar> environment() {
             Map<String, String> variables = new TreeMap<>(Map.of("PORT", Integer.toString(container.port())));
-            variables.putAll(spec.application().environmentOf(spec.release(), pods.region()));
+            spec.application()
+                    .environmentOf(spec.release(), pods.region())
+                    .forEach((name, value) -> variables.put(name, secrets.reveal(value)));
             return variables.entrySet().stream()
                     .map(variable -> new EnvVarBuilder()
                             .withName(variable.getKey())

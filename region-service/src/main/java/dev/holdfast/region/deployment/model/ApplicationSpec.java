@@ -3,8 +3,8 @@ package dev.holdfast.region.deployment.model;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.deployment.VariableName;
-import dev.holdfast.model.hook.SecretValues;
 import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.secret.Secret;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -13,11 +13,9 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -47,7 +45,7 @@ public record ApplicationSpec(
     public record RegionSettings(
             @NotNull @Min(0) @Max(1000) Integer nodes,
 
-            @Size(max = 100) Map<@VariableName @Size(max = 253) String, @NotNull @Size(max = 4096) String> environment,
+            @Size(max = 100) Map<@VariableName @Size(max = 253) String, @NotNull @Size(max = 4096) Secret> environment,
 
             Optional<@Valid Scaling> scaling,
             @Valid Resources resources) {
@@ -59,13 +57,6 @@ public record ApplicationSpec(
 
         RegionSettings withNodes(int count) {
             return new RegionSettings(count, environment, scaling, resources);
-        }
-
-        /** Omits the values of the environment. */
-        @Override
-        public String toString() {
-            return "RegionSettings[nodes=" + nodes + ", environment=" + environment.keySet() + ", scaling=" + scaling
-                    + ", resources=" + resources + "]";
         }
     }
 
@@ -88,8 +79,8 @@ public record ApplicationSpec(
     }
 
     /** Returns the environment of the release's instances in the region. Regional variables take precedence. */
-    public Map<String, String> environmentOf(Release release, RegionId region) {
-        Map<String, String> environment = new HashMap<>(release.environment());
+    public Map<String, Secret> environmentOf(Release release, RegionId region) {
+        Map<String, Secret> environment = new HashMap<>(release.environment());
         RegionSettings regional = regions.get(region);
         if (regional != null) {
             environment.putAll(regional.environment());
@@ -119,22 +110,5 @@ public record ApplicationSpec(
                         regional.scaling().map(scaling -> scaling.withMin(count)),
                         regional.resources()));
         return new ApplicationSpec(scaled, rollout, stopTimeout);
-    }
-
-    /** Returns a copy in which {@code replacement} has replaced the environment of each region. */
-    public ApplicationSpec withEnvironments(
-            BiFunction<RegionId, Map<String, String>, Map<String, String>> replacement) {
-        Map<RegionId, RegionSettings> replaced = new LinkedHashMap<>(regions);
-        replaced.replaceAll((region, regional) -> new RegionSettings(
-                regional.nodes(),
-                replacement.apply(region, regional.environment()),
-                regional.scaling(),
-                regional.resources()));
-        return new ApplicationSpec(replaced, rollout, stopTimeout);
-    }
-
-    /** Returns a copy in which the values of the environment are masked. */
-    public ApplicationSpec withMaskedSecrets() {
-        return withEnvironments((_, environment) -> SecretValues.mask(environment));
     }
 }

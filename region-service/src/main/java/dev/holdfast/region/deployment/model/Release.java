@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.deployment.VariableName;
-import dev.holdfast.model.hook.SecretValues;
+import dev.holdfast.model.secret.Secret;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -31,7 +31,7 @@ public record Release(
 
         @Size(max = 100) List<@NotNull @Size(max = 4096) String> command,
 
-        @Size(max = 100) Map<@VariableName @Size(max = 253) String, @NotNull @Size(max = 4096) String> environment,
+        @Size(max = 100) Map<@VariableName @Size(max = 253) String, @NotNull @Size(max = 4096) Secret> environment,
 
         Optional<@Valid Container> container) {
 
@@ -43,17 +43,5 @@ public record Release(
     /** Returns whether the release runs on Kubernetes rather than on hosts. */
     public boolean runsOnKubernetes() {
         return container.isPresent();
-    }
-
-    /** Returns a copy in which the environment and the credentials in URLs are masked. */
-    public Release withMaskedSecrets() {
-        return new Release(
-                version, artifact.map(Artifact::withMaskedSecrets), command, SecretValues.mask(environment), container);
-    }
-
-    /** Omits the secrets. */
-    @Override
-    public String toString() {
-        return "Release[version=" + version + "]";
     }
 }

@@ -12,13 +12,16 @@ import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.secret.Secret;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.deployment.model.Application;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Instance;
 import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
 import java.io.IOException;
@@ -143,14 +146,64 @@ class WorkloadApiTest extends ApiTest {
                 .isEqualTo("***");
         assertThat(get("/api/v1/journal"))
                 .bodyText()
-                .contains("regions.eu.environment.TOKEN set to ***")
+                .contains("regions[eu].environment[TOKEN] set to ***")
                 .doesNotContain("hunter");
         Application stored = store.read(view -> ApplicationService.require(view, new ClusterId("shop")));
         assertThat(stored.settings().toString()).doesNotContain("hunter");
         assertThat(stored.settings().regions().values())
                 .singleElement()
                 .extracting(ApplicationSpec.RegionSettings::environment)
-                .isEqualTo(Map.of("TOKEN", "hunter2"));
+                .isEqualTo(Map.of("TOKEN", Secret.of("hunter2")));
+    }
+
+    @Test
+    void keepsMaskedSecretsOfReleaseOnlyForTheSameUrl() {
+        declareAll();
+        String signed = DEPLOYMENT
+                .replace("https://files.example/shop", "https://ada:hunter2@files.example/shop?sig=hunter2")
+                .replace("\"command\"", "\"environment\": {\"TOKEN\": \"hunter2\"}, \"command\"");
+        String masked = signed.replaceAll("(ada:|sig=)?hunter2", "***");
+        String deployments = "/api/v1/deployments";
+        assertThat(post(deployments, signed))
+                .bodyText()
+                .contains("https://***@files.example/shop?***")
+                .doesNotContain("hunter2");
+        Release first = latestRelease();
+        finishLatestDeployment();
+
+        assertThat(post(deployments, masked.replace("files.example", "other.example")))
+                .hasStatus(422)
+                .bodyText()
+                .contains("release.artifact.url");
+        assertThat(post(deployments, masked.replace("?***", "?sig=***")))
+                .hasStatus4xxClientError()
+                .bodyText()
+                .contains("only the whole query");
+        assertThat(post(deployments, signed.replace("1.0", "2.0").replace("hunter2", "changed")))
+                .hasStatus2xxSuccessful();
+        finishLatestDeployment();
+        assertThat(post(deployments, masked)).hasStatus2xxSuccessful();
+
+        assertThat(latestRelease()).isEqualTo(first);
+        assertThat(first.artifact().orElseThrow().url().reveal()).hasQuery("sig=hunter2");
+        assertThat(get("/api/v1/journal")).bodyText().doesNotContain("hunter2");
+    }
+
+    private void finishLatestDeployment() {
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "finished"));
+            Deployment latest =
+                    Workloads.latestDeployment(change, new ClusterId("shop")).orElseThrow();
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    latest.transitionTo(DeploymentState.ABORTED, Optional.empty(), change.now()));
+        });
+    }
+
+    private Release latestRelease() {
+        return store.<Optional<Deployment>>read(view -> Workloads.latestDeployment(view, new ClusterId("shop")))
+                .orElseThrow()
+                .release();
     }
 
     @Test

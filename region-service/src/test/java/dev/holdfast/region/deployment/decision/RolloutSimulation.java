@@ -7,13 +7,13 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.region.deployment.decision.Replica.Condition;
 import dev.holdfast.region.deployment.model.Deployment;
 import dev.holdfast.region.deployment.model.DeploymentState;
 import dev.holdfast.region.deployment.model.Release;
 import dev.holdfast.region.deployment.model.Rollout;
 import dev.holdfast.region.deployment.model.RolloutPlan;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -65,7 +65,7 @@ final class RolloutSimulation {
                 2,
                 new Release(
                         "2",
-                        Optional.of(new Artifact(URI.create("http://a/b"), "0".repeat(64))),
+                        Optional.of(new Artifact(SecretUrl.parse("http://a/b"), "0".repeat(64))),
                         List.of("run"),
                         Map.of(),
                         Optional.empty()),

@@ -6,6 +6,7 @@ import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.HttpClusterSpec;
+import dev.holdfast.platform.secret.SecretFiles;
 import dev.holdfast.region.deployment.decision.ObservedPods;
 import dev.holdfast.region.deployment.model.ApplicationSpec;
 import dev.holdfast.region.deployment.model.Container;
@@ -41,7 +42,8 @@ class KubernetesDeployerTest {
         labels.putAll(KubernetesLabels.MANAGED_BY_HOLDFAST);
         createDeployment(pods.name(), labels);
 
-        try (KubernetesDeployer deployer = new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0)) {
+        try (KubernetesDeployer deployer =
+                new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0, SecretFiles.NONE)) {
             deployer.submit(List.of(new DesiredPods(pods, Optional.empty())), () -> true);
             assertThat(client.apps().deployments().list().getItems()).hasSize(1);
 
@@ -59,7 +61,8 @@ class KubernetesDeployerTest {
         // Applying fails because an unmanaged object has the name of the release.
         createDeployment(pods.name(), Map.of());
 
-        try (KubernetesDeployer deployer = new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0)) {
+        try (KubernetesDeployer deployer =
+                new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0, SecretFiles.NONE)) {
             deployer.submit(List.of(new DesiredPods(pods, Optional.of(spec()))), () -> true);
 
             assertThat(deployer.observedPods(SHOP))
@@ -72,7 +75,7 @@ class KubernetesDeployerTest {
         PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
         long drain = HttpClusterSpec.DEFAULT.drainTimeout().toSeconds();
 
-        PodSpec pod = ReleaseManifests.of(pods, spec())
+        PodSpec pod = ReleaseManifests.of(pods, spec(), SecretFiles.NONE)
                 .deployment()
                 .getSpec()
                 .getTemplate()

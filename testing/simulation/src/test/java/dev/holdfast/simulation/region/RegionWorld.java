@@ -12,6 +12,7 @@ import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.secret.SecretUrl;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
@@ -41,7 +42,6 @@ import dev.holdfast.region.load.RegionLoads;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.safety.RoutingControlSnapshot;
 import dev.holdfast.region.safety.SafetyDecider;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -127,7 +127,7 @@ final class RegionWorld {
                 number,
                 new Release(
                         "1",
-                        Optional.of(new Artifact(URI.create("http://a/b"), "0".repeat(64))),
+                        Optional.of(new Artifact(SecretUrl.parse("http://a/b"), "0".repeat(64))),
                         List.of("run"),
                         Map.of(),
                         Optional.empty()),
