@@ -42,6 +42,13 @@ tags:
   - {name: Gateway, description: Inspect the routing state and counters of one gateway.}
 paths: {}
 components:
+  headers:
+    ETag:
+      description: The version of the resource. Send it as `If-Match` to change only this version.
+      schema: {type: string}
+    Location:
+      description: The path of the new resource, or of the resource that reports the progress.
+      schema: {type: string}
   securitySchemes:
     bearer:
       type: http

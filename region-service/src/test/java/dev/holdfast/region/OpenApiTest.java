@@ -37,8 +37,9 @@ class OpenApiTest extends ApiTest {
                         "$.components.responses.Problem422.content['application/problem+json'].schema.$ref",
                         String.class))
                 .isEqualTo("#/components/schemas/Problem");
-        assertThat(api.read(put + ".requestBody.content['application/yaml'].example", String.class))
-                .contains("synchronization:");
+        assertThat(api.read(
+                        put + ".requestBody.content['application/yaml'].example.synchronization.path", String.class))
+                .isEqualTo("/health");
         assertThat(api.read("$.paths['/api/v1/journal/stream'].get.summary", String.class))
                 .isNotBlank();
 

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public final class VisibleText {
 
     /** Control characters, unpaired surrogates, and the embeddings, overrides and isolates of the bidirectional algorithm. */
-    private static final String INVISIBLE = "\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}";
+    private static final String INVISIBLE = "\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069";
 
     /** Matches a line of visible text, which may be empty. */
     public static final String PATTERN = "[^" + INVISIBLE + "]*";

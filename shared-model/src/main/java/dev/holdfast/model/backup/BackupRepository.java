@@ -27,7 +27,7 @@ public record BackupRepository(
         Optional<@Size(max = 1000) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) Secret> encryptionKey)
         implements SecretScope {
 
-    static final String PATH = "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+";
+    static final String PATH = "(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+";
     static final String PATH_MESSAGE = "must be an absolute path without a trailing slash, such as \"/mnt/backups\"";
     static final String PREFIX = "/|" + PATH;
     static final String DEFAULT_PREFIX = "/holdfast";

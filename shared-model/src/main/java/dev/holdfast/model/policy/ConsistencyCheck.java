@@ -31,7 +31,7 @@ public record ConsistencyCheck(
     /** In characters. Longer queries belong in a view or function. */
     public static final int MAX_SQL_LENGTH = 2000;
 
-    public static final String SINGLE_SELECT_PATTERN = "(?is)\\s*(select|with)\\b[^;]*";
+    public static final String SINGLE_SELECT_PATTERN = "\\s*([Ss][Ee][Ll][Ee][Cc][Tt]|[Ww][Ii][Tt][Hh])\\b[^;]*";
 
     public static final String SINGLE_SELECT_MESSAGE =
             "must be a single SELECT without any semicolon, including a trailing one";

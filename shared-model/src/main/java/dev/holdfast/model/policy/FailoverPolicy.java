@@ -22,8 +22,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *
  * @param durability {@code QUORUM} uses synchronous replication. {@code ASYNC} can lose acknowledged writes.
  *     {@code FENCE} is for webhook clusters only. Defaults to {@code QUORUM}.
- * @param synchronousStandbys number of standbys that must flush each commit in {@code QUORUM} durability. Defaults to
- *     {@code 1}.
+ * @param synchronousStandbys number of standbys that must flush each commit in {@code QUORUM} durability. The cluster
+ *     needs at least one more node than this. Defaults to {@code 1}.
  * @param onCrash action when the primary's server exits. {@code FAIL_OVER} falls back to a restart if too few standbys
  *     are ready. Defaults to {@code FAIL_OVER}.
  * @param maximumLagOnFailover maximum WAL lag for an automatic failover in {@code ASYNC} durability, in bytes. Defaults
@@ -109,7 +109,8 @@ public record FailoverPolicy(
      * @param recover time that the failover waits for the remaining nodes to rejoin. Defaults to {@code 5m}.
      * @param lease time that an {@code ASYNC} primary may accept writes without contact with a controller. Defaults to
      *     {@code 10s}.
-     * @param leaseMargin extra wait after the lease expires, to allow for clock drift. Defaults to {@code 1s}.
+     * @param leaseMargin extra wait after the lease expires, to allow for clock drift. Must be shorter than
+     *     {@code lease}. Defaults to {@code 1s}.
      * @param start time allowed for a crashed primary to restart before another node is promoted. Defaults to
      *     {@code 30s}.
      */

@@ -13,7 +13,8 @@ import java.util.Optional;
  *     host.
  * @param verify whether to verify the certificate chain and name. Defaults to {@code true}.
  * @param ca trusted CA certificates in PEM format. Defaults to the JVM's trust store.
- * @param clientBundle Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none.
+ * @param clientBundle name of the Spring SSL bundle with the client certificate for nodes, which must start with
+ *     {@code client-}. Not for poolers. Defaults to none.
  */
 public record NodeTls(
         Optional<@Size(max = 253) @Pattern(regexp = NAME, message = NAME_MESSAGE) String> serverName,

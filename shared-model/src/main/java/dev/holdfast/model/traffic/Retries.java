@@ -17,8 +17,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *     node, which executes it again. Disabled by default.
  * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to
  *     {@code true}.
- * @param requestTimeout time allowed until response headers over all attempts, after which the client receives 504.
- *     Defaults to {@code 30s}.
+ * @param requestTimeout time allowed from the end of the request body to the response headers, over all attempts, after
+ *     which the client receives 504. Defaults to {@code 30s}.
  * @param budgetPercent retry budget, as a percentage of the requests in the last 10 seconds. Defaults to {@code 20}.
  * @param budgetMinimumPerSecond retries per second allowed regardless of traffic. Defaults to {@code 3}.
  */

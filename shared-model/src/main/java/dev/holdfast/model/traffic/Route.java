@@ -25,14 +25,16 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param id name of the route in the access log. Defaults to the host followed by the path prefix.
  * @param host host name, {@code *.domain}, or {@code *} for any host. The most specific match wins. Defaults to
  *     {@code *}.
- * @param pathPrefix prefix of whole path segments. The longest match wins. Defaults to {@code /}.
+ * @param pathPrefix prefix of whole path segments, without unnecessary percent-encoding. The longest match wins.
+ *     Defaults to {@code /}.
  * @param predicates Spring Cloud Gateway predicates that must all match, such as {@code Method=GET}. The regular
  *     expressions of {@code Header}, {@code Cookie} and {@code Query} are shown as {@code ***}. Defaults to none.
  * @param order rank among the routes with the same host and path prefix, lowest first. Defaults to 0.
  * @param filters Spring Cloud Gateway filters, such as {@code StripPrefix=1}. The values of headers are shown as
  *     {@code ***}. Defaults to none.
  * @param nodes labels that a node must have to receive these requests. Defaults to none.
- * @param priority load shedding priority. {@code LOW} is rejected first. Defaults to {@code NORMAL}.
+ * @param priority load shedding priority, which requires a concurrency limit in {@code limits}. {@code LOW} is rejected
+ *     first. Defaults to {@code NORMAL}.
  * @param rateLimit rate limit per client. Defaults to none.
  * @param retries overrides of the cluster's retry policy and timeouts. Defaults to none.
  * @param streamIdleTimeout how long a node may send no data during a response. Defaults to the cluster's limit.

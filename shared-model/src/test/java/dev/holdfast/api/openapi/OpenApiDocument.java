@@ -29,7 +29,7 @@ public final class OpenApiDocument {
     private static final String OWNER = "x-service";
 
     /** Builds one module at a time, because all of them write the same file. */
-    private static final String REGENERATE = "./mvnw test -T1 -Dtest='*#matchesOpenApiDocument'"
+    static final String REGENERATE = "./mvnw test -T1 -Dtest='*#matchesOpenApiDocument'"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dholdfast.docs.write";
 
     private final Path file;
@@ -41,7 +41,8 @@ public final class OpenApiDocument {
     }
 
     /**
-     * Checks one service's part of the document, or writes it if {@code holdfast.docs.write} is set.
+     * Checks one service's part of the document, or writes it and the {@link DerivedFiles} if
+     * {@code holdfast.docs.write} is set.
      *
      * @param json the document that springdoc generates in that service
      * @throws AssertionError if the part is out of date, or lacks a description or example
@@ -50,6 +51,7 @@ public final class OpenApiDocument {
         OpenApiDocument document = new OpenApiDocument(Path.of("..", "docs"));
         if (Boolean.getBoolean("holdfast.docs.write")) {
             document.write(service, json);
+            DerivedFiles.write();
         } else {
             document.check(service, json);
         }
@@ -86,7 +88,10 @@ public final class OpenApiDocument {
 
         Map<String, JsonNode> components = new TreeMap<>();
         collectReferences(merged, generated, committed, components);
-        components.forEach((pointer, component) -> merged.withObject(pointer).setAll((ObjectNode) component));
+        components.forEach(
+                (pointer, component) -> merged.withObject(pointer).setAll((ObjectNode) component.deepCopy()));
+        // Only the whole document shows which schemas a request uses.
+        RequestSchemas.allowNullCollections(merged);
         return merged;
     }
 
@@ -94,6 +99,9 @@ public final class OpenApiDocument {
             JsonNode node, JsonNode generated, JsonNode committed, Map<String, JsonNode> components) {
         for (String reference : node.findValuesAsString("$ref")) {
             String pointer = reference.substring(1);
+            if (pointer.startsWith("/components/headers/")) {
+                continue; // base.yaml defines them.
+            }
             JsonNode component = generated.at(pointer).asOptional().orElseGet(() -> committed.requiredAt(pointer));
             if (components.put(pointer, component) == null) {
                 collectReferences(component, generated, committed, components);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +23,7 @@ class OpenApiDocumentTest {
                  "schema": {"$ref": "#/components/schemas/FIXTURES.Node.View"}}}}}}},
              "components": {"schemas": {
                "FIXTURES.Unused": {},
+               "dev.holdfast.api.problem.Problem": {},
                "FIXTURES.Node.View": {"properties": {
                  "weight": {"type": "integer"},
                  "peer": {"$ref": "#/components/schemas/FIXTURES.Node.View"}}}}}}""".replace("FIXTURES", OpenApiDocumentTest.class.getName());
@@ -67,8 +67,9 @@ class OpenApiDocumentTest {
         document.check("two", OTHER_SERVICE);
 
         assertThat(written.path("paths").propertyNames()).containsExactly("/nodes", "/spares");
-        assertThat(written.at("/components/schemas").propertyNames()).containsExactly("NodeView");
-        assertThat(written.findValuesAsString("$ref")).containsOnly("#/components/schemas/NodeView");
+        assertThat(written.at("/components/schemas").propertyNames()).containsExactly("NodeView", "Problem");
+        assertThat(written.at("/components/schemas").findValuesAsString("$ref"))
+                .containsOnly("#/components/schemas/NodeView");
     }
 
     @Test
@@ -92,7 +93,7 @@ class OpenApiDocumentTest {
         "putNode, addNode, examples.yaml lacks a body for addNode",
         "summary, description, putNode lacks a summary",
         "Nodes, nodes-controller, base.yaml lacks the tag of putNode",
-        "Unused, NodeView, whose schema is named NodeView"
+        "Unused, NodeView, two types have a schema named NodeView"
     })
     void rejectsUndocumentedChanges(String before, String after, String error) {
         assertThatThrownBy(() -> document.check("one", SERVICE.replace(before, after)))
@@ -111,30 +112,5 @@ class OpenApiDocumentTest {
         document.write("three", SERVICE.replace("/nodes", "/members"));
 
         assertThatThrownBy(() -> document.check("one", SERVICE)).hasMessageContaining("duplicate");
-    }
-
-    @Test
-    void mergePatchesRequireNothingAndAcceptNullEverywhere() {
-        JsonNode api = OpenApiDocument.YAML.readTree(Path.of("../docs/openapi.yaml"));
-        List<JsonNode> bodies = api.path("paths").findValues("application/merge-patch+json");
-
-        assertThat(bodies).hasSizeGreaterThanOrEqualTo(3);
-        bodies.forEach(body -> assertPatchSchema(api, body.at("/schema/$ref").asString()));
-    }
-
-    private static void assertPatchSchema(JsonNode api, String reference) {
-        JsonNode schema = api.requiredAt(reference.substring(1));
-        assertThat(schema.has("required")).as(reference).isFalse();
-        schema.path("properties").forEachEntry((name, property) -> {
-            assertThat(property.has("default"))
-                    .as("default of %s/%s", reference, name)
-                    .isFalse();
-            assertThat(List.of(
-                            property.at("/type/1").asString(""),
-                            property.at("/oneOf/1/type").asString("")))
-                    .as("type of %s/%s", reference, name)
-                    .contains("null");
-            property.at("/oneOf/0/$ref").asOptional().ifPresent(nested -> assertPatchSchema(api, nested.asString()));
-        });
     }
 }

@@ -1,12 +1,21 @@
 package dev.holdfast.api.openapi;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.util.ClassUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Relates the schemas that springdoc generates, which have fully qualified names, to Java types. */
 final class SchemaTypes {
@@ -45,8 +54,26 @@ final class SchemaTypes {
     static Optional<RecordComponent> componentOf(Class<?> type, String property) {
         return Optional.ofNullable(type.getRecordComponents()).stream()
                 .flatMap(Arrays::stream)
-                .filter(component -> propertyOf(component).equals(property))
+                .flatMap(component -> component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                        ? componentOf(component.getType(), property).stream()
+                        : Optional.of(component)
+                                .filter(_ -> propertyOf(component).equals(property))
+                                .stream())
                 .findFirst();
+    }
+
+    /** Visits a Java type with its schema, after the contents of an {@code Optional}, a collection or a map. */
+    static void visit(ObjectNode schema, AnnotatedType type, BiConsumer<ObjectNode, AnnotatedType> visitor) {
+        if (type instanceof AnnotatedParameterizedType generic) {
+            Class<?> container = (Class<?>) ((ParameterizedType) generic.getType()).getRawType();
+            JsonNode content = container == Optional.class
+                    ? schema
+                    : schema.path(Map.class.isAssignableFrom(container) ? "additionalProperties" : "items");
+            if (content instanceof ObjectNode nested) {
+                visit(nested, List.of(generic.getAnnotatedActualTypeArguments()).getLast(), visitor);
+            }
+        }
+        visitor.accept(schema, type);
     }
 
     private static String propertyOf(RecordComponent component) {

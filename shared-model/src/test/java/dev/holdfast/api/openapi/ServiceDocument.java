@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.testing.reference.Javadoc;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -17,15 +17,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Adds Javadoc and the contents of {@code docs/openapi} to the generated document of one service. Single use. */
 final class ServiceDocument {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-
-    private static final String MERGE_PATCH = "application/merge-patch+json";
+    /** The values of a string to which features and newer versions add others. Generators mishandle an {@code anyOf}. */
+    static final String BUILT_IN_VALUES = "x-extensible-enum";
 
     private static final Set<String> SHARED_PARAMETERS =
             Set.of("If-Match", "If-None-Match", "Idempotency-Key", "dryRun");
@@ -38,19 +36,12 @@ final class ServiceDocument {
 
     private final ObjectNode document;
     private final List<String> tags;
-    private final Map<String, Class<?>> types = new TreeMap<>();
     private final JsonNode parameters;
     private final JsonNode examples;
     private final Set<String> errors = new TreeSet<>();
 
     ServiceDocument(Path sources, String json) {
-        for (String name : JSON.readTree(json).at("/components/schemas").propertyNames()) {
-            String shortName = SchemaTypes.shortenNames(name);
-            assertThat(types.put(shortName, SchemaTypes.typeOf(name)))
-                    .as("another type whose schema is named %s; rename one of them", shortName)
-                    .isNull();
-        }
-        document = (ObjectNode) JSON.readTree(SchemaTypes.shortenNames(json));
+        document = new ComponentSchemas(json, errors).complete();
         tags = YAML.readTree(sources.resolve("base.yaml")).path("tags").findValuesAsString("name");
         parameters = YAML.readTree(sources.resolve("parameters.yaml"));
         examples = YAML.readTree(sources.resolve("examples.yaml"));
@@ -58,45 +49,39 @@ final class ServiceDocument {
 
     /** Returns the completed document, or fails with a list of everything that is missing. */
     JsonNode describe() {
-        Javadoc.read(types.values()).forEach(this::describeType);
         listBuiltInValues(document.at("/components/schemas/JournalEventView/properties/type"), EVENT_TYPES);
         listBuiltInValues(document.at("/components/schemas/Problem/properties/code"), PROBLEM_CODES);
         document.path("paths")
-                .forEachEntry(
-                        (path, item) -> item.forEach(operation -> describeOperation(path, (ObjectNode) operation)));
+                .forEachEntry((path, item) -> item.forEachEntry(
+                        (method, operation) -> describeOperation(path, method, (ObjectNode) operation)));
         assertThat(errors).as("errors in the sources of docs/openapi.yaml").isEmpty();
-        return document;
+        // Parsed numbers have the narrowest type, and compare equal to those of the committed file.
+        return JsonMapper.shared().readTree(document.toString());
     }
 
-    /** Turns a string schema, if present, into an open enum: features and newer versions add values. */
     private static void listBuiltInValues(JsonNode schema, List<String> values) {
         if (schema instanceof ObjectNode object) {
-            ArrayNode alternatives = object.putArray("anyOf");
-            values.forEach(alternatives.addObject().put("title", "Built-in").putArray("enum")::add);
-            alternatives.addObject().put("title", "Other").put("type", "string");
+            values.forEach(object.putArray(BUILT_IN_VALUES)::add);
         }
     }
 
-    /** Describes the schemas of a type. A generic type has one for each of its uses. */
-    private void describeType(Class<?> type, Javadoc javadoc) {
-        types.forEach((name, described) -> {
-            if (described == type) {
-                document.at("/components/schemas/" + name + "/properties").forEachEntry((property, schema) -> {
-                    String description = SchemaTypes.componentOf(type, property)
-                            .map(component -> javadoc.param(component.getName()))
-                            .orElse("");
-                    require(!description.isEmpty(), type.getName() + " lacks a @param for " + property);
-                    ((ObjectNode) schema).put("description", description);
-                });
-            }
-        });
-    }
-
-    private void describeOperation(String path, ObjectNode operation) {
+    private void describeOperation(String path, String method, ObjectNode operation) {
         String id = operation.path("operationId").asString();
         JsonNode example = examples.path("operations").path(id);
         require(operation.has("summary"), id + " lacks a summary");
         require(tags.contains(operation.at("/tags/0").asString("")), "base.yaml lacks the tag of " + id);
+        // A controller that declares an error gives it a description of its own, and no schema.
+        List<String> ownErrors = operation.path("responses").properties().stream()
+                .filter(response -> response.getValue().findValues("$ref").isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        Responses.complete(document, path, method, operation);
+        operation.path("responses").forEachEntry((status, response) -> {
+            if (!status.startsWith("2") && !ownErrors.contains(status)) {
+                String name = status.equals("default") ? "Problem" : "Problem" + status;
+                moveToComponent("/components/responses/" + name, (ObjectNode) response);
+            }
+        });
         operation.path("parameters").forEach(parameter -> describeParameter(path, (ObjectNode) parameter, example));
         // A file upload has no example.
         if (operation.path("requestBody") instanceof ObjectNode body
@@ -104,14 +89,6 @@ final class ServiceDocument {
             require(example.has("body"), "examples.yaml lacks a body for " + id);
             describeBody(body, example);
         }
-        Map<String, JsonNode> responses = new TreeMap<>();
-        operation.path("responses").forEachEntry(responses::put);
-        responses.forEach((status, response) -> {
-            if (response.findValuesAsString("$ref").contains("#/components/schemas/Problem")) {
-                moveToComponent("/components/responses/Problem" + status, (ObjectNode) response);
-            }
-        });
-        operation.putObject("responses").setAll(responses);
     }
 
     private void describeParameter(String path, ObjectNode parameter, JsonNode example) {
@@ -134,15 +111,21 @@ final class ServiceDocument {
     }
 
     private void describeBody(ObjectNode body, JsonNode example) {
-        JsonNode value = example.path("body");
-        if (body.path("content").path(MERGE_PATCH).path("schema") instanceof ObjectNode schema) {
-            schema.put("$ref", definePatch(schema.path("$ref").asString()));
-        }
-        body.path("content")
-                .forEachEntry((type, content) -> ((ObjectNode) content)
-                        .set(
-                                "example",
-                                type.endsWith("yaml") ? body.stringNode(YAML.writeValueAsString(value)) : value));
+        // Some generators send the first media type, but encode the body as JSON.
+        Map<String, JsonNode> contents = new TreeMap<>(
+                Comparator.comparing((String type) -> !type.endsWith("json")).thenComparing(Comparator.naturalOrder()));
+        body.path("content").forEachEntry(contents::put);
+        body.putObject("content").setAll(contents);
+        contents.forEach((type, content) -> {
+            ObjectNode schema = content.withObjectProperty("schema");
+            ((ObjectNode) content)
+                    .set("example", withDiscriminator(example.path("body"), Schemas.resolve(document, schema)));
+            if (type.equals(RequestSchemas.MERGE_PATCH)) {
+                schema.put(
+                        "$ref",
+                        RequestSchemas.definePatch(document, schema.path("$ref").asString()));
+            }
+        });
         if (example.has("setup")) {
             String requests = example.path("setup")
                     .valueStream()
@@ -153,41 +136,14 @@ final class ServiceDocument {
         }
     }
 
-    /**
-     * Adds the schema of a merge patch (RFC 7396) of a component, and returns its reference. Nothing is required and
-     * everything is nullable. Otherwise, generated clients send an empty array for each array that was not set.
-     */
-    private String definePatch(String reference) {
-        String pointer = reference.substring(1).replaceFirst("(Declaration)?$", "Patch");
-        if (document.at(pointer).isMissingNode()) {
-            ObjectNode patch = document.withObject(pointer);
-            patch.setAll(
-                    (ObjectNode) document.requiredAt(reference.substring(1)).deepCopy());
-            patch.remove("required");
-            patch.path("properties").forEach(property -> makePatchable((ObjectNode) property));
+    /** Names the type in an example that relies on the default, because the document requires it. */
+    private static JsonNode withDiscriminator(JsonNode example, JsonNode schema) {
+        if (!(example instanceof ObjectNode fields) || !schema.has(ComponentSchemas.DEFAULT_TYPE)) {
+            return example;
         }
-        return "#" + pointer;
-    }
-
-    /** A patch replaces an array whole, so its items keep their schema. */
-    private void makePatchable(ObjectNode schema) {
-        schema.remove("default");
-        if (schema.has("$ref")) {
-            ArrayNode alternatives = schema.putArray("oneOf");
-            alternatives
-                    .addObject()
-                    .put("$ref", definePatch(schema.remove("$ref").asString()));
-            alternatives.addObject().put("type", "null");
-            return;
-        }
-        String type = schema.required("type").asString();
-        schema.putArray("type").add(type).add("null");
-        if (schema.path("enum") instanceof ArrayNode values) {
-            values.addNull();
-        }
-        if (schema.path("additionalProperties") instanceof ObjectNode values) {
-            makePatchable(values);
-        }
+        return fields.objectNode()
+                .set(schema.at("/discriminator/propertyName").asString(), schema.get(ComponentSchemas.DEFAULT_TYPE))
+                .setAll(fields);
     }
 
     private void moveToComponent(String pointer, ObjectNode definition) {

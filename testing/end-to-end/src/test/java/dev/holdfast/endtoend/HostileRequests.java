@@ -131,8 +131,8 @@ final class HostileRequests {
     }
 
     private JsonNode mutate(ApiOperation operation, JsonNode reference, JsonNode example, boolean invalid, int depth) {
-        JsonNode schema = operation.resolve(reference);
-        String type = schema.path("type").asString("");
+        JsonNode schema = selectAlternative(operation, operation.resolve(reference), example);
+        String type = (schema.path("type").isArray() ? schema.at("/type/0") : schema.path("type")).asString("");
         boolean descend = depth < MAX_DEPTH && random.nextInt(10) > 0;
         if (descend && type.equals("array")) {
             ArrayNode array = example instanceof ArrayNode given && !given.isEmpty()
@@ -154,6 +154,17 @@ final class HostileRequests {
                     mutate(operation, schema.path("additionalProperties"), JSON.nullNode(), invalid, depth + 1));
         }
         return invalid ? violation(schema, type, object) : boundaryValue(schema, type);
+    }
+
+    /** Returns the subtype that the example names if the schema has a discriminator, and otherwise the schema. */
+    private static JsonNode selectAlternative(ApiOperation operation, JsonNode schema, JsonNode example) {
+        String id = example.path(schema.at("/discriminator/propertyName").asString(""))
+                .asString("");
+        return schema.at("/discriminator/mapping")
+                .optional(id)
+                .map(reference ->
+                        operation.document().requiredAt(reference.asString().substring(1)))
+                .orElse(schema);
     }
 
     private JsonNode violation(JsonNode schema, String type, ObjectNode example) {

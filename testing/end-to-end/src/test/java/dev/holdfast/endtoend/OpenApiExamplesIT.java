@@ -86,9 +86,16 @@ class OpenApiExamplesIT {
             path = path.replace("db-3", "db-2");
         }
         for (var content : operation.at("/requestBody/content").properties()) {
-            JsonNode example = content.getValue().required("example");
-            String body = example.isString() ? example.asString() : example.toString();
-            assertAccepted(method, path + "?dryRun=true", content.getKey(), body);
+            // JSON is also valid YAML.
+            String body = content.getValue().required("example").toString();
+            HttpResponse<String> response = assertAccepted(method, path + "?dryRun=true", content.getKey(), body);
+
+            String status = String.valueOf(response.statusCode());
+            assertThat(operation.path("responses").propertyNames()).contains(status);
+            assertThat(List.of("ETag", "Location"))
+                    .filteredOn(header -> response.headers().firstValue(header).isPresent())
+                    .as("headers that the response %s must declare", status)
+                    .allMatch(operation.at("/responses/" + status + "/headers")::has);
         }
     }
 
@@ -122,7 +129,8 @@ class OpenApiExamplesIT {
         Matcher request = SETUP.matcher(description);
         while (request.find()) {
             String path = request.group(2).replace("{id}", id);
-            String response = assertAccepted(request.group(1), path, "application/json", request.group(3));
+            String response = assertAccepted(request.group(1), path, "application/json", request.group(3))
+                    .body();
             id = JSON.readTree(response).path("id").asString();
             if (path.equals("/api/v1/restores")) {
                 id = JSON.readTree(response).at("/operation/id").asString();
@@ -136,7 +144,7 @@ class OpenApiExamplesIT {
     }
 
     /** Retries, because some resources reach the required state asynchronously. */
-    private String assertAccepted(String method, String path, String type, String body) {
+    private HttpResponse<String> assertAccepted(String method, String path, String type, String body) {
         int offset = URI.create(quickstart.gateway()).getPort() - DEFAULT_GATEWAY_PORT;
         String shifted = PORT.matcher(body).replaceAll(port -> String.valueOf(Integer.parseInt(port.group()) + offset));
         HttpRequest request = HttpRequest.newBuilder(
@@ -146,10 +154,10 @@ class OpenApiExamplesIT {
                 .header("Content-Type", type)
                 .method(method, BodyPublishers.ofString(shifted))
                 .build();
-        List<String> responses = new ArrayList<>();
+        List<HttpResponse<String>> responses = new ArrayList<>();
         await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             HttpResponse<String> response = Http.CLIENT.send(request, BodyHandlers.ofString());
-            responses.add(response.body());
+            responses.add(response);
             assertThat(response.statusCode())
                     .as("%s %s: %s", method, path, response.body())
                     .isBetween(200, 299);
