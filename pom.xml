@@ -65,6 +65,7 @@
     <jqwik.version>1.10.1</jqwik.version>
     <grpc-java.version>1.85.1</grpc-java.version>
     <embedded-redis.version>1.4.3</embedded-redis.version>
+    <jackson-databind-nullable.version>0.2.13</jackson-databind-nullable.version>
     <playwright.version>1.62.0</playwright.version>
     <axe-core.version>4.10.2</axe-core.version>
     <checker-qual.version>3.55.1</checker-qual.version>

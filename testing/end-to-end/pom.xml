@@ -151,6 +151,23 @@
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>
     </dependency>
+    <!-- The libraries of the Java client that GeneratedClientsIT generates. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.openapitools</groupId>
+      <artifactId>jackson-databind-nullable</artifactId>
+      <version>${jackson-databind-nullable.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.annotation</groupId>
+      <artifactId>jakarta.annotation-api</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- FakeControlPort serves the libraries of the console. -->
     <dependency>
       <groupId>org.webjars</groupId>
