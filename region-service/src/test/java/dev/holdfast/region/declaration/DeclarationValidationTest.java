@@ -130,13 +130,11 @@ class DeclarationValidationTest {
         String document = Files.readString(Path.of("..", "docs", "reference/clusters.md"));
         int begin = document.indexOf("```yaml") + "```yaml\n".length();
         String example = document.substring(begin, document.indexOf("```", begin))
-                .replace("region: local", "region: eu")
-                .replace("publish: {} ", "# "); // The example includes this field only for clusters of another kind.
+                .replace("region: local", "region: eu");
         ClusterSpec declared = HoldfastJson.yamlMapper().readValue(example, ClusterSpec.class);
-        Cluster mirror = new Cluster(new ClusterId("shop-next"), HttpClusterSpec.DEFAULT, Revision.NONE);
         Violations violations = new Violations();
         ClusterValidator.check(
-                SHOP, declared, ExistingResources.of(List.of(EU), List.of(mirror), List.of()), violations);
+                SHOP, declared, ExistingResources.of(List.of(EU), List.of(), List.of()), violations);
         assertThat(violations.all()).isEmpty();
     }
 

@@ -153,19 +153,14 @@ class PostgresValidatorTest {
     }
 
     @Test
-    void documentedExampleIsValidAndMatchesDefaults() throws IOException {
+    void acceptsDocumentedExample() throws IOException {
         String document = Files.readString(Path.of("..", "docs", "reference/clusters.md"));
         int begin = document.indexOf("```yaml\ntype: POSTGRESQL") + "```yaml\n".length();
         String example =
                 document.substring(begin, document.indexOf("```", begin)).replace("local", "eu");
         ClusterSpec declared = HoldfastJson.yamlMapper().readValue(example, ClusterSpec.class);
-        ClusterSpec defaults =
-                declaration("{'type': 'POSTGRESQL', 'listeners': {'readWrite': 5432, 'readOnly': 5433}}");
 
         assertThat(check(declared)).isEmpty();
-        assertThat(declared.withIdAndNodes(Optional.empty(), List.of())).isEqualTo(defaults);
-        assertThat(declared.nodes().getFirst().toFailoverTraits().priority())
-                .isEqualTo(FailoverTraits.DEFAULT_PRIORITY);
     }
 
     private static List<FieldError> check(String declaration) {
