@@ -33,8 +33,6 @@ tags:
   description: "Restore to a point in time, in place or as a new cluster."
 - name: "Spares"
   description: "Manage the spare nodes of N+1 clusters."
-- name: "Traffic"
-  description: "Inject faults and purge response caches."
 - name: "Routing controls"
   description: "Turn traffic to a region on or off."
 - name: "Safety rules"
@@ -84,6 +82,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "health-service"
   /api/v1/alert-rules/{id}:
     get:
@@ -127,6 +127,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/AlertRuleView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -137,6 +140,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     put:
       tags:
       - "Alerts"
@@ -180,7 +185,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AlertRuleDeclaration"
+              $ref: "#/components/schemas/AlertRuleSpec"
             example:
               threshold: 268435456
               pendingPeriod: "5m"
@@ -192,6 +197,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/AlertRuleView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -212,6 +220,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "health-service"
   /api/v1/alerts:
     get:
@@ -272,7 +282,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Filters by cluster ID."
       - name: "limit"
         in: "query"
@@ -308,6 +318,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "health-service"
   /api/v1/alerts/{id}:
     get:
@@ -341,6 +353,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "health-service"
   /api/v1/alerts/{id}/acknowledge:
     post:
@@ -396,6 +410,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "health-service"
   /api/v1/applications:
     get:
@@ -420,7 +436,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cursor from `next` of the previous page."
       responses:
         "200":
@@ -439,6 +455,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/applications/{id}:
     get:
@@ -452,7 +470,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Application ID."
         example: "shop"
       responses:
@@ -462,6 +480,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ApplicationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -472,6 +493,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     put:
       tags:
       - "Applications"
@@ -484,7 +507,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Application ID."
         example: "shop"
       - name: "confirm"
@@ -493,7 +516,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -502,7 +525,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ApplicationSettings"
+              $ref: "#/components/schemas/ApplicationSpec"
             example:
               regions:
                 local:
@@ -519,12 +542,18 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ApplicationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "201":
           description: "The new application"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/ApplicationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -545,6 +574,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     delete:
       tags:
       - "Applications"
@@ -557,7 +588,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Application ID."
         example: "shop"
       - name: "confirm"
@@ -566,7 +597,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -594,6 +625,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/applications/{id}/instances/{instance}/output:
     get:
@@ -608,7 +641,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Application ID."
         example: "shop"
       - name: "instance"
@@ -616,7 +649,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Node ID of the instance."
       - name: "lines"
         in: "query"
@@ -647,6 +680,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/applications/{id}/regions/{region}/scale:
     get:
@@ -660,7 +695,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Application ID."
         example: "shop"
       - name: "region"
@@ -668,7 +703,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Region ID."
         example: "local"
       responses:
@@ -678,6 +713,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ApplicationScale"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -688,6 +726,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     put:
       tags:
       - "Applications"
@@ -700,7 +740,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Application ID."
         example: "shop"
       - name: "region"
@@ -708,7 +748,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Region ID."
         example: "local"
       - name: "confirm"
@@ -717,7 +757,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -738,6 +778,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ApplicationScale"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -758,6 +801,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/applications/{id}/resume:
     post:
@@ -772,7 +817,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Application ID."
         example: "shop"
       - $ref: "#/components/parameters/If-Match"
@@ -786,6 +831,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ApplicationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -806,6 +854,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/clusters:
     get:
@@ -830,7 +880,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cursor from `next` of the previous page."
       responses:
         "200":
@@ -849,6 +899,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/clusters/{id}:
     get:
@@ -863,7 +915,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "sample"
       responses:
@@ -873,6 +925,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ClusterView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -883,6 +938,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     put:
       tags:
       - "Clusters"
@@ -895,7 +952,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "web"
       - name: "force"
@@ -917,7 +974,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -926,8 +983,9 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ClusterDeclaration"
+              $ref: "#/components/schemas/ClusterSpec"
             example:
+              type: "HTTP"
               routes:
               - host: "web.example.com"
                 pathPrefix: "/"
@@ -949,8 +1007,28 @@ paths:
                 weight: 2
           application/yaml:
             schema:
-              $ref: "#/components/schemas/ClusterDeclaration"
-            example: "routes:\n- host: \"web.example.com\"\n  pathPrefix: \"/\"\ncheck:\n  path: \"/health\"\n  interval: \"1s\"\n  timeout: \"500ms\"\nsynchronization:\n  path: \"/health\"\nnodes:\n- id: \"web-1\"\n  region: \"local\"\n  zone: \"a\"\n  address: \"127.0.0.1:8081\"\n- id: \"web-2\"\n  region: \"local\"\n  zone: \"b\"\n  address: \"127.0.0.1:8082\"\n  weight: 2\n"
+              $ref: "#/components/schemas/ClusterSpec"
+            example:
+              type: "HTTP"
+              routes:
+              - host: "web.example.com"
+                pathPrefix: "/"
+              check:
+                path: "/health"
+                interval: "1s"
+                timeout: "500ms"
+              synchronization:
+                path: "/health"
+              nodes:
+              - id: "web-1"
+                region: "local"
+                zone: "a"
+                address: "127.0.0.1:8081"
+              - id: "web-2"
+                region: "local"
+                zone: "b"
+                address: "127.0.0.1:8082"
+                weight: 2
         required: true
       responses:
         "200":
@@ -959,12 +1037,18 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ClusterView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "201":
           description: "The new cluster"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/ClusterView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -985,6 +1069,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     delete:
       tags:
       - "Clusters"
@@ -997,7 +1083,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "web"
       - name: "confirm"
@@ -1006,7 +1092,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -1034,6 +1120,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     patch:
       tags:
       - "Clusters"
@@ -1046,7 +1134,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "sample"
       - name: "force"
@@ -1068,7 +1156,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -1079,6 +1167,7 @@ paths:
             schema:
               $ref: "#/components/schemas/ClusterPatch"
             example:
+              type: "HTTP"
               balancing:
                 policy: "LEAST_REQUEST"
         required: true
@@ -1089,6 +1178,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ClusterView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1109,6 +1201,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/clusters/{id}/backups:
     get:
@@ -1123,7 +1217,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       responses:
@@ -1141,8 +1235,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     post:
       tags:
       - "Backups"
@@ -1155,7 +1253,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -1170,12 +1268,26 @@ paths:
             example:
               type: "FULL"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1196,6 +1308,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/backups/verifications:
     post:
@@ -1210,7 +1324,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -1225,12 +1339,26 @@ paths:
             example:
               target: {}
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1251,6 +1379,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/backups/{label}:
     delete:
@@ -1265,7 +1395,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "sample"
       - name: "label"
@@ -1296,12 +1426,26 @@ paths:
       - $ref: "#/components/parameters/Idempotency-Key"
       - $ref: "#/components/parameters/dryRun"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1322,11 +1466,13 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/cache/purge:
     post:
       tags:
-      - "Traffic"
+      - "Clusters"
       summary: "Purge the response cache"
       description: "Gateways usually purge within a second. Stale responses for `staleIfError` are removed too."
       operationId: "purgeResponseCache"
@@ -1336,7 +1482,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "sample"
       - $ref: "#/components/parameters/If-Match"
@@ -1366,6 +1512,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/clusters/{id}/explain:
     get:
@@ -1380,7 +1528,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       responses:
@@ -1398,8 +1546,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/failover:
     post:
@@ -1414,7 +1566,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -1435,12 +1587,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1452,7 +1612,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -1463,6 +1625,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/failover/acknowledge:
     post:
@@ -1477,7 +1641,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - name: "primary"
@@ -1486,7 +1650,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -1498,12 +1662,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1515,7 +1687,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -1526,6 +1700,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/failover/cancel:
     post:
@@ -1540,7 +1716,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -1554,12 +1730,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1571,7 +1755,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -1582,6 +1768,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/failover/degrade:
     post:
@@ -1596,7 +1784,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -1618,12 +1806,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1635,7 +1831,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -1646,6 +1844,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/failover/pause:
     post:
@@ -1660,7 +1860,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -1682,12 +1882,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1699,7 +1907,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -1710,6 +1920,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/failover/resume:
     post:
@@ -1723,7 +1935,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -1737,12 +1949,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1754,7 +1974,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -1765,145 +1987,15 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
-  /api/v1/clusters/{id}/fault:
-    get:
-      tags:
-      - "Traffic"
-      summary: "Get the injected fault"
-      operationId: "getInjectedFault"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cluster ID."
-        example: "sample"
-      responses:
-        "200":
-          description: "The active fault"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Fault"
-        "204":
-          description: "No active fault"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    put:
-      tags:
-      - "Traffic"
-      summary: "Inject a fault"
-      description: "Gateways delay or fail a percentage of the cluster's requests without ejecting nodes. The fault replaces any previous one and expires even if the control plane is down."
-      operationId: "injectFault"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cluster ID."
-        example: "sample"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/FaultRequest"
-            example:
-              delay: "200ms"
-              percent: 10
-              for: "1m"
-        required: true
-      responses:
-        "200":
-          description: "The active fault"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Fault"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    delete:
-      tags:
-      - "Traffic"
-      summary: "Remove the injected fault"
-      operationId: "removeInjectedFault"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cluster ID."
-        example: "sample"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      responses:
-        "204":
-          description: "Removed"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
   /api/v1/clusters/{id}/nodes/{node}/reinitialize:
     post:
       tags:
       - "PostgreSQL"
       summary: "Reinitialize a standby"
-      description: "Replaces its data with a clone of the primary and retains the old data temporarily. Follow progress in `maintenanceTasks.clones` of the primary state."
+      description: "Replaces its data with a clone of the primary and retains the old data temporarily. Follow progress in `pendingReinit` of the primary state."
       operationId: "reinitializeStandby"
       parameters:
       - name: "id"
@@ -1911,7 +2003,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - name: "node"
@@ -1919,7 +2011,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Node ID."
         example: "db-3"
       - $ref: "#/components/parameters/If-Match"
@@ -1940,12 +2032,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -1957,7 +2057,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -1968,6 +2070,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/parameters:
     get:
@@ -1982,7 +2086,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       responses:
@@ -2000,8 +2104,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/primary:
     get:
@@ -2015,7 +2123,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       responses:
@@ -2025,6 +2133,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2033,8 +2144,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/publication:
     get:
@@ -2049,7 +2164,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       responses:
@@ -2067,8 +2182,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/readiness:
     get:
@@ -2083,7 +2202,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       responses:
@@ -2101,8 +2220,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/reload:
     post:
@@ -2117,7 +2240,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -2151,6 +2274,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/replication:
     get:
@@ -2165,7 +2290,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       responses:
@@ -2183,8 +2308,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/rolling-restart:
     post:
@@ -2199,7 +2328,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "sample"
       - name: "force"
@@ -2234,6 +2363,11 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2245,7 +2379,9 @@ paths:
         "409":
           description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -2256,6 +2392,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/spares:
     get:
@@ -2270,7 +2408,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "pool"
       responses:
@@ -2280,6 +2418,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/SparesView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2288,8 +2429,12 @@ paths:
           $ref: "#/components/responses/Problem403"
         "404":
           $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/spares/pause:
     post:
@@ -2304,7 +2449,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "pool"
       - $ref: "#/components/parameters/If-Match"
@@ -2327,6 +2472,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/SparesView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2347,6 +2495,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/spares/resume:
     post:
@@ -2360,7 +2510,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "pool"
       - $ref: "#/components/parameters/If-Match"
@@ -2374,6 +2524,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/SparesView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2394,6 +2547,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/switchover:
     post:
@@ -2408,7 +2563,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - name: "force"
@@ -2436,12 +2591,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2453,7 +2616,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -2464,6 +2629,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/clusters/{id}/switchover/cancel:
     post:
@@ -2478,7 +2645,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "db"
       - $ref: "#/components/parameters/If-Match"
@@ -2492,12 +2659,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/PrimaryView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2509,7 +2684,9 @@ paths:
         "409":
           description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
-            application/problem+json: {}
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/Problem412"
         "413":
@@ -2520,6 +2697,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/deployments:
     get:
@@ -2534,7 +2713,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Filters by application ID."
       - name: "limit"
         in: "query"
@@ -2551,7 +2730,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cursor from `next` of the previous page."
       responses:
         "200":
@@ -2570,6 +2749,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     post:
       tags:
       - "Deployments"
@@ -2601,12 +2782,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Started"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2627,6 +2822,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/deployments/{id}:
     get:
@@ -2640,7 +2837,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Deployment ID, returned when the deployment starts."
       responses:
         "200":
@@ -2649,6 +2846,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2659,6 +2859,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/deployments/{id}/abort:
     post:
@@ -2673,7 +2875,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Deployment ID, returned when the deployment starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -2689,12 +2891,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2715,6 +2931,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/deployments/{id}/pause:
     post:
@@ -2728,7 +2946,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Deployment ID, returned when the deployment starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -2744,12 +2962,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Paused"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2770,6 +3002,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/deployments/{id}/promote:
     post:
@@ -2784,7 +3018,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Deployment ID, returned when the deployment starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -2800,12 +3034,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Promoted; the next step starts when its instances are ready"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2826,6 +3074,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/deployments/{id}/resume:
     post:
@@ -2840,7 +3090,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Deployment ID, returned when the deployment starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -2856,12 +3106,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\nPOST /api/v1/deployments/{id}/pause {}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Resumed"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/DeploymentView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2882,6 +3146,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/dr-plans:
     get:
@@ -2906,7 +3172,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cursor from `next` of the previous page."
       responses:
         "200":
@@ -2925,6 +3191,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/dr-plans/{id}:
     get:
@@ -2938,7 +3206,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "DR plan ID."
         example: "move-primary"
       responses:
@@ -2948,6 +3216,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/DrPlanView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2958,6 +3229,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     put:
       tags:
       - "DR plans"
@@ -2970,7 +3243,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "DR plan ID."
         example: "move-primary"
       - name: "confirm"
@@ -2979,7 +3252,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -2988,7 +3261,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/DrPlanDeclaration"
+              $ref: "#/components/schemas/DrPlanSpec"
             example:
               description: "Move the primary of db to a standby."
               objectives:
@@ -3020,12 +3293,18 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/DrPlanView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "201":
           description: "The new plan"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/DrPlanView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3046,6 +3325,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     delete:
       tags:
       - "DR plans"
@@ -3058,7 +3339,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "DR plan ID."
         example: "move-primary"
       - name: "confirm"
@@ -3067,7 +3348,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
       - $ref: "#/components/parameters/Idempotency-Key"
@@ -3095,6 +3376,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/dr-plans/{id}/executions:
     post:
@@ -3109,7 +3392,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "DR plan ID."
         example: "move-primary"
       - $ref: "#/components/parameters/If-Match"
@@ -3131,12 +3414,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Started; poll the URL in Location for progress"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3157,6 +3448,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/dr-plans/{id}/readiness:
     get:
@@ -3171,7 +3464,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "DR plan ID."
         example: "move-primary"
       responses:
@@ -3191,6 +3484,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/dr-plans/{id}/runbook:
     get:
@@ -3204,16 +3499,17 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "DR plan ID."
         example: "move-primary"
       responses:
         "200":
           description: "OK"
           content:
-            text/markdown;charset=UTF-8:
+            text/markdown:
               schema:
                 type: "string"
+                format: "binary"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3224,6 +3520,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/drills:
     get:
@@ -3239,7 +3537,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
       - name: "limit"
         in: "query"
         required: false
@@ -3274,6 +3572,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     post:
       tags:
       - "Drills"
@@ -3303,12 +3603,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/DrillReport"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Started; poll the URL in Location for the report"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/DrillReport"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3329,6 +3637,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/drills/{id}:
     get:
@@ -3352,6 +3662,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/DrillReport"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3362,6 +3675,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/evacuations:
     get:
@@ -3376,7 +3691,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Filters by region ID."
       - name: "limit"
         in: "query"
@@ -3393,7 +3708,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cursor from `next` of the previous page."
       responses:
         "200":
@@ -3412,6 +3727,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/evacuations/{id}:
     get:
@@ -3425,7 +3742,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Evacuation ID, returned when the evacuation starts."
       responses:
         "200":
@@ -3434,6 +3751,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3444,6 +3764,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/evacuations/{id}/abort:
     post:
@@ -3458,7 +3780,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Evacuation ID, returned when the evacuation starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -3474,12 +3796,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"hold\": \"10m\"}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Aborted"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3500,6 +3836,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/evacuations/{id}/failback:
     post:
@@ -3514,7 +3852,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Evacuation ID, returned when the evacuation starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -3530,12 +3868,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"stages\": [100], \"hold\": \"0s\"}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Accepted"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3556,6 +3908,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/evacuations/{id}/pause:
     post:
@@ -3570,7 +3924,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Evacuation ID, returned when the evacuation starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -3586,12 +3940,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"hold\": \"10m\"}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Paused"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3612,6 +3980,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/evacuations/{id}/resume:
     post:
@@ -3625,7 +3995,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Evacuation ID, returned when the evacuation starts."
       - $ref: "#/components/parameters/If-Match"
       - $ref: "#/components/parameters/If-None-Match"
@@ -3641,12 +4011,26 @@ paths:
         required: true
         description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"hold\": \"10m\"}}\n```"
       responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "202":
           description: "Resumed"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3667,6 +4051,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/failovers:
     get:
@@ -3681,7 +4067,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Filters by cluster ID."
       - name: "limit"
         in: "query"
@@ -3716,6 +4102,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/failovers/pause:
     get:
@@ -3730,6 +4118,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PauseView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3740,6 +4131,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     post:
       tags:
       - "Failover"
@@ -3766,6 +4159,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PauseView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3786,6 +4182,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/failovers/resume:
     post:
@@ -3806,6 +4204,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PauseView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -3826,6 +4227,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/failovers/{id}:
     get:
@@ -3858,6 +4261,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "failover-service"
   /api/v1/gateway/clusters/{id}:
     get:
@@ -3871,7 +4276,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "sample"
       responses:
@@ -3881,6 +4286,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/GatewayClusterView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "gateway-service"
   /api/v1/gateway/clusters/{id}/nodes:
     get:
@@ -3894,7 +4303,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cluster ID."
         example: "sample"
       responses:
@@ -3906,6 +4315,10 @@ paths:
                 type: "array"
                 items:
                   $ref: "#/components/schemas/NodeTrafficView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "gateway-service"
   /api/v1/gateway/nodes:
     get:
@@ -3920,7 +4333,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cursor from `next` of the previous page."
       - name: "limit"
         in: "query"
@@ -3937,6 +4350,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PageGatewayNodeView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "gateway-service"
   /api/v1/gateway/nodes/{id}:
     get:
@@ -3950,7 +4367,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Node ID."
         example: "node-1"
       responses:
@@ -3960,6 +4377,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/GatewayNodeView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "gateway-service"
   /api/v1/gateway/traffic:
     get:
@@ -3974,6 +4395,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/GatewayTrafficView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "gateway-service"
   /api/v1/hosts:
     get:
@@ -3998,7 +4423,7 @@ paths:
         required: false
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Cursor from `next` of the previous page."
       responses:
         "200":
@@ -4017,6 +4442,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/hosts/{id}:
     get:
@@ -4030,7 +4457,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Host ID."
         example: "host-1"
       responses:
@@ -4040,6 +4467,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/HostView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -4050,6 +4480,8 @@ paths:
           $ref: "#/components/responses/Problem404"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     put:
       tags:
       - "Hosts"
@@ -4062,7 +4494,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Host ID."
         example: "host-1"
       - $ref: "#/components/parameters/If-Match"
@@ -4073,7 +4505,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/HostDeclaration"
+              $ref: "#/components/schemas/HostSpec"
             example:
               region: "local"
               zone: "a"
@@ -4087,12 +4519,18 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/HostView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "201":
           description: "The new host"
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/HostView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -4113,6 +4551,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     delete:
       tags:
       - "Hosts"
@@ -4125,7 +4565,7 @@ paths:
         required: true
         schema:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
         description: "Host ID."
         example: "host-1"
       - name: "force"
@@ -4168,6 +4608,8 @@ paths:
           $ref: "#/components/responses/Problem422"
         "503":
           $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
     x-service: "region-service"
   /api/v1/journal:
     get:
@@ -4185,7313 +4627,7 @@ paths:
           type: "array"
           items:
             type: "string"
-            anyOf:
-            - title: "Built-in"
-              enum:
-              - "REGION_DECLARED"
-              - "REGION_DELETED"
-              - "CLUSTER_DECLARED"
-              - "CLUSTER_DELETED"
-              - "NODE_DECLARED"
-              - "NODE_DELETED"
-              - "NODE_ADMIN_STATE_CHANGED"
-              - "NODE_SYNCHRONIZED"
-              - "NODE_BECAME_HEALTHY"
-              - "NODE_BECAME_DEGRADED"
-              - "NODE_BECAME_UNHEALTHY"
-              - "NODE_HEALTH_BECAME_UNKNOWN"
-              - "OBSERVER_BECAME_ISOLATED"
-              - "OBSERVER_REJOINED"
-              - "OBSERVER_LOST"
-              - "OPERATION_STARTED"
-              - "OPERATION_STEP_STARTED"
-              - "OPERATION_STEP_COMPLETED"
-              - "OPERATION_STEP_FAILED"
-              - "OPERATION_WAITING_FOR_OPERATOR"
-              - "OPERATION_CANCEL_REQUESTED"
-              - "OPERATION_SUCCEEDED"
-              - "OPERATION_FAILED"
-              - "OPERATION_CANCELLED"
-              - "CLUSTER_BOOTSTRAPPED"
-              - "PRIMARY_SUSPECTED"
-              - "PRIMARY_SUSPICION_CLEARED"
-              - "PRIMARY_STOPPED"
-              - "PRIMARY_RESTARTED"
-              - "FAILOVER_STARTED"
-              - "FAILOVER_PROMOTING"
-              - "PRIMARY_CHANGED"
-              - "FAILOVER_VERIFYING"
-              - "FAILOVER_RECOVERING"
-              - "FAILOVER_COMPLETED"
-              - "FAILOVER_CANCELLED"
-              - "FAILOVER_ABORTED"
-              - "FAILOVER_BLOCKED"
-              - "FAILOVER_REJECTED"
-              - "FAILOVERS_ACKNOWLEDGED"
-              - "FAILOVER_PAUSED"
-              - "FAILOVER_RESUMED"
-              - "SWITCHOVER_SCHEDULED"
-              - "SWITCHOVER_UNSCHEDULED"
-              - "REPLICATION_CHANGED"
-              - "NODE_CLONED"
-              - "ENDPOINTS_PUBLISHED"
-              - "ENDPOINTS_WITHDRAWN"
-              - "PUBLICATION_FAILED"
-              - "PUBLICATION_RECOVERED"
-              - "NODE_CLONE_REQUESTED"
-              - "NODE_RESTART_REQUESTED"
-              - "NODE_RESTARTED"
-              - "NODE_RESTART_ABORTED"
-              - "PARAMETERS_ROLLOUT_STARTED"
-              - "PARAMETERS_ROLLED_OUT"
-              - "PARAMETERS_REJECTED"
-              - "CONFIGURATION_RELOADED"
-              - "DRIFT_DETECTED"
-              - "REPLICATION_SLOT_LOST"
-              - "DURABILITY_RESTORED"
-              - "DURABILITY_DEGRADED"
-              - "READINESS_CHANGED"
-              - "DATA_LOSS_MEASURED"
-              - "FORMER_PRIMARY_REJOINED"
-              - "CONSISTENCY_CHECKED"
-              - "CONSISTENCY_CHECK_FAILED"
-              - "HOOK_CALLED"
-              - "HOOK_FAILED"
-              - "SPARE_ACTIVATED"
-              - "SPARE_RELEASED"
-              - "NODE_REJOINED"
-              - "SPARES_EXHAUSTED"
-              - "SPARES_SUFFICIENT"
-              - "FAULT_INJECTED"
-              - "FAULT_ENDED"
-              - "CACHE_PURGED"
-              - "ROUTING_CONTROL_CHANGED"
-              - "SAFETY_RULE_DECLARED"
-              - "SAFETY_RULE_DELETED"
-              - "STANDBY_CATCHING_UP"
-              - "HOST_DECLARED"
-              - "HOST_DELETED"
-              - "APPLICATION_DECLARED"
-              - "APPLICATION_RESUMED"
-              - "APPLICATION_DELETED"
-              - "DEPLOYMENT_STARTED"
-              - "DEPLOYMENT_CHANGED"
-              - "DEPLOYMENT_SUCCEEDED"
-              - "DEPLOYMENT_FAILED"
-              - "DEPLOYMENT_ABORTED"
-              - "INSTANCES_CHANGED"
-              - "REGION_FAILED"
-              - "REGION_FAILOVER_SKIPPED"
-              - "EVACUATION_STARTED"
-              - "EVACUATION_CHANGED"
-              - "EVACUATION_ENDED"
-              - "NODES_DISCOVERED"
-              - "POOLERS_PAUSED"
-              - "POOLER_PAUSE_FAILED"
-              - "RESTORE_CUTOVER_STARTED"
-              - "RESTORE_CUTOVER_CANCELED"
-              - "CLUSTER_RESTORED"
-            - title: "Other"
-              type: "string"
-          uniqueItems: true
-      - name: "region"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by region ID."
-      - name: "cluster"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by cluster ID."
-      - name: "node"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by node ID."
-      - name: "actor"
-        in: "query"
-        description: "Filters by the user or service that caused the event."
-        required: false
-        schema:
-          type: "string"
-      - name: "from"
-        in: "query"
-        description: "Earliest event time, inclusive (RFC 3339)."
-        required: false
-        schema:
-          type: "string"
-          format: "date-time"
-      - name: "to"
-        in: "query"
-        description: "Latest event time, exclusive (RFC 3339)."
-        required: false
-        schema:
-          type: "string"
-          format: "date-time"
-      - name: "limit"
-        in: "query"
-        required: false
-        schema:
-          type: "integer"
-          format: "int32"
-          default: 100
-          maximum: 1000
-          minimum: 1
-        description: "Maximum number of items per page."
-      - name: "after"
-        in: "query"
-        description: "Returns events older than this revision. Use `next` of the previous page."
-        required: false
-        schema:
-          type: "integer"
-          format: "int64"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageJournalEventView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/journal/stream:
-    get:
-      tags:
-      - "Journal"
-      summary: "Stream events"
-      description: "Sends server-sent events named `journal`, with the revision as ID. Resume with `Last-Event-ID` or `after`; otherwise the stream starts now. A `gap` event reports pruned events. The server closes the stream periodically. Use `curl -N`, because Swagger UI cannot display streams."
-      operationId: "streamEvents"
-      parameters:
-      - name: "type"
-        in: "query"
-        description: "Filters by event type. Repeatable."
-        required: false
-        schema:
-          type: "array"
-          items:
-            type: "string"
-            anyOf:
-            - title: "Built-in"
-              enum:
-              - "REGION_DECLARED"
-              - "REGION_DELETED"
-              - "CLUSTER_DECLARED"
-              - "CLUSTER_DELETED"
-              - "NODE_DECLARED"
-              - "NODE_DELETED"
-              - "NODE_ADMIN_STATE_CHANGED"
-              - "NODE_SYNCHRONIZED"
-              - "NODE_BECAME_HEALTHY"
-              - "NODE_BECAME_DEGRADED"
-              - "NODE_BECAME_UNHEALTHY"
-              - "NODE_HEALTH_BECAME_UNKNOWN"
-              - "OBSERVER_BECAME_ISOLATED"
-              - "OBSERVER_REJOINED"
-              - "OBSERVER_LOST"
-              - "OPERATION_STARTED"
-              - "OPERATION_STEP_STARTED"
-              - "OPERATION_STEP_COMPLETED"
-              - "OPERATION_STEP_FAILED"
-              - "OPERATION_WAITING_FOR_OPERATOR"
-              - "OPERATION_CANCEL_REQUESTED"
-              - "OPERATION_SUCCEEDED"
-              - "OPERATION_FAILED"
-              - "OPERATION_CANCELLED"
-              - "CLUSTER_BOOTSTRAPPED"
-              - "PRIMARY_SUSPECTED"
-              - "PRIMARY_SUSPICION_CLEARED"
-              - "PRIMARY_STOPPED"
-              - "PRIMARY_RESTARTED"
-              - "FAILOVER_STARTED"
-              - "FAILOVER_PROMOTING"
-              - "PRIMARY_CHANGED"
-              - "FAILOVER_VERIFYING"
-              - "FAILOVER_RECOVERING"
-              - "FAILOVER_COMPLETED"
-              - "FAILOVER_CANCELLED"
-              - "FAILOVER_ABORTED"
-              - "FAILOVER_BLOCKED"
-              - "FAILOVER_REJECTED"
-              - "FAILOVERS_ACKNOWLEDGED"
-              - "FAILOVER_PAUSED"
-              - "FAILOVER_RESUMED"
-              - "SWITCHOVER_SCHEDULED"
-              - "SWITCHOVER_UNSCHEDULED"
-              - "REPLICATION_CHANGED"
-              - "NODE_CLONED"
-              - "ENDPOINTS_PUBLISHED"
-              - "ENDPOINTS_WITHDRAWN"
-              - "PUBLICATION_FAILED"
-              - "PUBLICATION_RECOVERED"
-              - "NODE_CLONE_REQUESTED"
-              - "NODE_RESTART_REQUESTED"
-              - "NODE_RESTARTED"
-              - "NODE_RESTART_ABORTED"
-              - "PARAMETERS_ROLLOUT_STARTED"
-              - "PARAMETERS_ROLLED_OUT"
-              - "PARAMETERS_REJECTED"
-              - "CONFIGURATION_RELOADED"
-              - "DRIFT_DETECTED"
-              - "REPLICATION_SLOT_LOST"
-              - "DURABILITY_RESTORED"
-              - "DURABILITY_DEGRADED"
-              - "READINESS_CHANGED"
-              - "DATA_LOSS_MEASURED"
-              - "FORMER_PRIMARY_REJOINED"
-              - "CONSISTENCY_CHECKED"
-              - "CONSISTENCY_CHECK_FAILED"
-              - "HOOK_CALLED"
-              - "HOOK_FAILED"
-              - "SPARE_ACTIVATED"
-              - "SPARE_RELEASED"
-              - "NODE_REJOINED"
-              - "SPARES_EXHAUSTED"
-              - "SPARES_SUFFICIENT"
-              - "FAULT_INJECTED"
-              - "FAULT_ENDED"
-              - "CACHE_PURGED"
-              - "ROUTING_CONTROL_CHANGED"
-              - "SAFETY_RULE_DECLARED"
-              - "SAFETY_RULE_DELETED"
-              - "STANDBY_CATCHING_UP"
-              - "HOST_DECLARED"
-              - "HOST_DELETED"
-              - "APPLICATION_DECLARED"
-              - "APPLICATION_RESUMED"
-              - "APPLICATION_DELETED"
-              - "DEPLOYMENT_STARTED"
-              - "DEPLOYMENT_CHANGED"
-              - "DEPLOYMENT_SUCCEEDED"
-              - "DEPLOYMENT_FAILED"
-              - "DEPLOYMENT_ABORTED"
-              - "INSTANCES_CHANGED"
-              - "REGION_FAILED"
-              - "REGION_FAILOVER_SKIPPED"
-              - "EVACUATION_STARTED"
-              - "EVACUATION_CHANGED"
-              - "EVACUATION_ENDED"
-              - "NODES_DISCOVERED"
-              - "POOLERS_PAUSED"
-              - "POOLER_PAUSE_FAILED"
-              - "RESTORE_CUTOVER_STARTED"
-              - "RESTORE_CUTOVER_CANCELED"
-              - "CLUSTER_RESTORED"
-            - title: "Other"
-              type: "string"
-          uniqueItems: true
-      - name: "region"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by region ID."
-      - name: "cluster"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by cluster ID."
-      - name: "node"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by node ID."
-      - name: "actor"
-        in: "query"
-        description: "Filters by the user or service that caused the event."
-        required: false
-        schema:
-          type: "string"
-      - name: "from"
-        in: "query"
-        description: "Earliest event time, inclusive (RFC 3339)."
-        required: false
-        schema:
-          type: "string"
-          format: "date-time"
-      - name: "to"
-        in: "query"
-        description: "Latest event time, exclusive (RFC 3339)."
-        required: false
-        schema:
-          type: "string"
-          format: "date-time"
-      - name: "Last-Event-ID"
-        in: "header"
-        required: false
-        schema:
-          type: "integer"
-          format: "int64"
-        description: "Revision of the last event received. The stream resumes after it."
-      - name: "after"
-        in: "query"
-        description: "Starts after this revision."
-        required: false
-        schema:
-          type: "integer"
-          format: "int64"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            text/event-stream:
-              schema:
-                $ref: "#/components/schemas/JournalEventView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/nodes:
-    get:
-      tags:
-      - "Nodes"
-      summary: "List nodes"
-      description: "Sorted by ID."
-      operationId: "listNodes"
-      parameters:
-      - name: "cluster"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by cluster ID."
-      - name: "region"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by region ID."
-      - name: "zone"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by zone ID."
-      - name: "adminState"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          enum:
-          - "ENABLED"
-          - "DRAINING"
-          - "MAINTENANCE"
-        description: "Filters by administrative state."
-      - name: "health"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          enum:
-          - "HEALTHY"
-          - "UNHEALTHY"
-          - "UNKNOWN"
-        description: "Filters by health verdict."
-      - name: "limit"
-        in: "query"
-        required: false
-        schema:
-          type: "integer"
-          format: "int32"
-          default: 100
-          maximum: 1000
-          minimum: 1
-        description: "Maximum number of items per page."
-      - name: "after"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cursor from `next` of the previous page."
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageNodeView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/nodes/{id}:
-    get:
-      tags:
-      - "Nodes"
-      summary: "Get a node"
-      operationId: "getNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NodeView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    put:
-      tags:
-      - "Nodes"
-      summary: "Create or replace a node"
-      description: "A new or moved node receives traffic after it passes its health check and synchronization hook. Taking the last serving node out of service requires `force`."
-      operationId: "putNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-5"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - name: "reason"
-        in: "query"
-        description: "Reason, required with `force`."
-        required: false
-        schema:
-          type: "string"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NodeDeclaration"
-            example:
-              cluster: "sample"
-              region: "local"
-              zone: "a"
-              address: "127.0.0.1:8085"
-          application/yaml:
-            schema:
-              $ref: "#/components/schemas/NodeDeclaration"
-            example: "cluster: \"sample\"\nregion: \"local\"\nzone: \"a\"\naddress: \"127.0.0.1:8085\"\n"
-        required: true
-      responses:
-        "200":
-          description: "The updated node"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NodeView"
-        "201":
-          description: "The new node"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NodeView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    delete:
-      tags:
-      - "Nodes"
-      summary: "Delete a node"
-      description: "In-flight requests continue; drain the node first to wait for them. Deleting the last serving node requires `force`."
-      operationId: "deleteNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-5"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - name: "reason"
-        in: "query"
-        description: "Reason, required with `force`."
-        required: false
-        schema:
-          type: "string"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      responses:
-        "204":
-          description: "Deleted"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    patch:
-      tags:
-      - "Nodes"
-      summary: "Update a node"
-      description: "Applies a JSON merge patch (RFC 7396) to the declaration."
-      operationId: "updateNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - name: "reason"
-        in: "query"
-        description: "Reason, required with `force`."
-        required: false
-        schema:
-          type: "string"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/merge-patch+json:
-            schema:
-              $ref: "#/components/schemas/NodePatch"
-            example:
-              weight: 5
-        required: true
-      responses:
-        "200":
-          description: "The updated node"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NodeView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/nodes/{id}/admin-state:
-    put:
-      tags:
-      - "Nodes"
-      summary: "Set node admin state"
-      description: "Takes effect immediately. Use the drain, maintenance and enable operations to track completion. A node that leaves `MAINTENANCE` synchronizes again. Taking the last serving node out of service requires `force`."
-      operationId: "setNodeAdminState"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/AdminStateRequest"
-            example:
-              adminState: "DRAINING"
-              reason: "Disk replacement"
-        required: true
-      responses:
-        "200":
-          description: "The updated node"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NodeView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/nodes/{id}/drain:
-    post:
-      tags:
-      - "Operations"
-      summary: "Drain a node"
-      description: "Stops new requests and waits for in-flight requests. On timeout, completes and reports how many remained."
-      operationId: "drainNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NodeOperationRequest"
-            example:
-              timeout: "30s"
-              reason: "Disk replacement"
-      responses:
-        "200":
-          description: "Dry run: the planned steps"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationPlanView"
-        "202":
-          description: "Started; poll the URL in Location for progress"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
-          content:
-            application/problem+json: {}
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/nodes/{id}/enable:
-    post:
-      tags:
-      - "Operations"
-      summary: "Enable a node"
-      description: "The operation completes when the node receives traffic."
-      operationId: "enableNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NodeOperationRequest"
-            example:
-              reason: "Disk replaced"
-      responses:
-        "200":
-          description: "Dry run: the planned steps"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationPlanView"
-        "202":
-          description: "Started; poll the URL in Location for progress"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
-          content:
-            application/problem+json: {}
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/nodes/{id}/health:
-    get:
-      tags:
-      - "Health"
-      summary: "Get node health"
-      description: "Returns the verdict, the decision rule and the evidence of each observer."
-      operationId: "getNodeHealth"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NodeHealthView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "health-service"
-  /api/v1/nodes/{id}/heartbeat:
-    put:
-      tags:
-      - "Health"
-      summary: "Send a node heartbeat"
-      description: "For clusters whose `check.type` is `HEARTBEAT`. Retry on 503."
-      operationId: "sendNodeHeartbeat"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      responses:
-        "204":
-          description: "No Content"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "health-service"
-  /api/v1/nodes/{id}/hints:
-    post:
-      tags:
-      - "Health"
-      summary: "Report failing requests"
-      description: "The observer that receives the hint checks the node immediately, at most once per second. A hint alone never changes a verdict."
-      operationId: "reportFailingRequests"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      responses:
-        "202":
-          description: "Accepted"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "health-service"
-  /api/v1/nodes/{id}/maintenance:
-    post:
-      tags:
-      - "Operations"
-      summary: "Start node maintenance"
-      description: "Drains the node and takes it out of service."
-      operationId: "startNodeMaintenance"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NodeOperationRequest"
-            example:
-              reason: "Disk replacement"
-      responses:
-        "200":
-          description: "Dry run: the planned steps"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationPlanView"
-        "202":
-          description: "Started; poll the URL in Location for progress"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
-          content:
-            application/problem+json: {}
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/nodes/{id}/probe:
-    post:
-      tags:
-      - "Health"
-      summary: "Probe a node"
-      description: "Runs the health check now. The result counts as a regular check if the observer is assigned to the node."
-      operationId: "probeNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "node-1"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ProbeResult"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "health-service"
-  /api/v1/nodes/{id}/restart:
-    post:
-      tags:
-      - "Operations"
-      summary: "Restart a database node"
-      description: "Waits until the cluster can tolerate it, restarts PostgreSQL and waits for replication. By default, a primary switches over first."
-      operationId: "restartDatabaseNode"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Node ID."
-        example: "db-3"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even if writes will block. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ServerRestartRequest"
-            example:
-              primary: "SWITCHOVER"
-              reason: "Apply shared_buffers"
-      responses:
-        "200":
-          description: "Dry run: the planned steps"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationPlanView"
-        "202":
-          description: "Started; poll the URL in Location for progress"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
-          content:
-            application/problem+json: {}
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/observers:
-    get:
-      tags:
-      - "Health"
-      summary: "List observers"
-      operationId: "listObservers"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                type: "array"
-                items:
-                  $ref: "#/components/schemas/ObserverView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "health-service"
-  /api/v1/operations:
-    get:
-      tags:
-      - "Operations"
-      summary: "List operations"
-      description: "Returns the most recently changed first."
-      operationId: "listOperations"
-      parameters:
-      - name: "cluster"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by cluster ID."
-      - name: "state"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          enum:
-          - "RUNNING"
-          - "WAITING_FOR_OPERATOR"
-          - "CANCELLING"
-          - "SUCCEEDED"
-          - "FAILED"
-          - "CANCELLED"
-        description: "Filters by state."
-      - name: "limit"
-        in: "query"
-        required: false
-        schema:
-          type: "integer"
-          format: "int32"
-          default: 100
-          maximum: 1000
-          minimum: 1
-        description: "Maximum number of items per page."
-      - name: "after"
-        in: "query"
-        description: "Cursor from `next` of the previous page."
-        required: false
-        schema:
-          type: "string"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/operations/{id}:
-    get:
-      tags:
-      - "Operations"
-      summary: "Get an operation"
-      operationId: "getOperation"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          format: "uuid"
-        description: "Operation ID, returned when the operation starts."
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/operations/{id}/cancel:
-    post:
-      tags:
-      - "Operations"
-      summary: "Cancel an operation"
-      description: "A draining node is enabled again, and a restarting node is returned to service first. No further nodes are changed. A DR plan starts no further steps, and a live drill undoes its changes."
-      operationId: "cancelOperation"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          format: "uuid"
-        description: "Operation ID, returned when the operation starts."
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      responses:
-        "202":
-          description: "Accepted"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/operations/{id}/confirm:
-    post:
-      tags:
-      - "Operations"
-      summary: "Confirm a waiting step"
-      description: "Approves a step of a DR plan, or confirms a restart if the cluster has no restart hook."
-      operationId: "confirmOperationStep"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          format: "uuid"
-        description: "Operation ID, returned when the operation starts."
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ConfirmRequest"
-            example:
-              node: "pool-1"
-        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/clusters/pool {\"spares\": {}, \"nodes\": [ {\"id\": \"pool-1\", \"region\": \"local\", \"zone\": \"a\", \"address\": \"127.0.0.1:8081\"}, {\"id\": \"pool-2\", \"region\": \"local\", \"zone\": \"b\", \"address\": \"127.0.0.1:8082\", \"spare\": true}]}\nPOST /api/v1/clusters/pool/rolling-restart?force=true {\"nodes\": [\"pool-1\"], \"reason\": \"Kernel update\"}\n```"
-      responses:
-        "202":
-          description: "Accepted"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/region-matrix:
-    get:
-      tags:
-      - "Regions"
-      summary: "Get the region matrix"
-      description: "Shows latency, reachability and replication lag between regions."
-      operationId: "getRegionMatrix"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RegionMatrixView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/regions:
-    get:
-      tags:
-      - "Regions"
-      summary: "List regions"
-      description: "Sorted by ID."
-      operationId: "listRegions"
-      parameters:
-      - name: "limit"
-        in: "query"
-        required: false
-        schema:
-          type: "integer"
-          format: "int32"
-          default: 100
-          maximum: 1000
-          minimum: 1
-        description: "Maximum number of items per page."
-      - name: "after"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cursor from `next` of the previous page."
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageRegionView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/regions/{id}:
-    get:
-      tags:
-      - "Regions"
-      summary: "Get a region"
-      operationId: "getRegion"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "local"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RegionView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    put:
-      tags:
-      - "Regions"
-      summary: "Create or replace a region"
-      operationId: "putRegion"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "backup"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RegionDeclaration"
-            example:
-              displayName: "Backup site"
-              zones:
-              - "a"
-              - "b"
-          application/yaml:
-            schema:
-              $ref: "#/components/schemas/RegionDeclaration"
-            example: "displayName: \"Backup site\"\nzones:\n- \"a\"\n- \"b\"\n"
-        required: true
-      responses:
-        "200":
-          description: "The updated region"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RegionView"
-        "201":
-          description: "The new region"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RegionView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    delete:
-      tags:
-      - "Regions"
-      summary: "Delete a region"
-      description: "Rejected if the region has nodes or hosts, a safety rule covers it, or all other regions are off."
-      operationId: "deleteRegion"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "backup"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      responses:
-        "204":
-          description: "Deleted"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    patch:
-      tags:
-      - "Regions"
-      summary: "Update a region"
-      description: "Applies a JSON merge patch (RFC 7396) to the declaration."
-      operationId: "updateRegion"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "local"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/merge-patch+json:
-            schema:
-              $ref: "#/components/schemas/RegionPatch"
-            example:
-              labels:
-                provider: "on-premises"
-        required: true
-      responses:
-        "200":
-          description: "The updated region"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RegionView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/regions/{region}/evacuations:
-    post:
-      tags:
-      - "Evacuations"
-      summary: "Evacuate a region"
-      description: "Moves traffic to the other regions in stages, while they are healthy and have capacity, and switches database primaries over. A dry run shows the impact."
-      operationId: "evacuateRegion"
-      parameters:
-      - name: "region"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "backup"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/EvacuationRequest"
-            example:
-              plan:
-                stages:
-                - 10
-                - 50
-                - 100
-                hold: "2m"
-              reason: "Cooling repair"
-        required: true
-        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\n```"
-      responses:
-        "202":
-          description: "Started"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/EvacuationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/regions/{region}/health:
-    get:
-      tags:
-      - "Evacuations"
-      summary: "Get region health"
-      description: "Includes the estimated impact of losing the region."
-      operationId: "getRegionHealth"
-      parameters:
-      - name: "region"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "local"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RegionHealthView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/restores:
-    get:
-      tags:
-      - "Restores"
-      summary: "List restores"
-      description: "Returns the most recently changed first."
-      operationId: "listRestores"
-      parameters:
-      - name: "cluster"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by cluster ID."
-      - name: "limit"
-        in: "query"
-        required: false
-        schema:
-          type: "integer"
-          format: "int32"
-          default: 100
-          maximum: 1000
-          minimum: 1
-        description: "Maximum number of items per page."
-      - name: "after"
-        in: "query"
-        description: "Cursor from `next` of the previous page."
-        required: false
-        schema:
-          type: "string"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    post:
-      tags:
-      - "Restores"
-      summary: "Restore a cluster"
-      description: "Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data keeps serving until recovery has reached the target, and requires `confirm` except in a dry run or with `pauseBeforeCutover`. Requires the `admin` scope."
-      operationId: "startRestore"
-      parameters:
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RestoreRequest"
-            example:
-              cluster: "db"
-              target: {}
-        required: true
-      responses:
-        "202":
-          description: "Accepted"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RestoreView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          description: "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured, listing-in-progress (only in a dry run), cluster-not-ready, no-primary or operation-in-progress"
-          content:
-            application/problem+json: {}
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/restores/{id}:
-    get:
-      tags:
-      - "Restores"
-      summary: "Get a restore"
-      description: "Includes the progress of recovery, and the address of the read-only copy while it awaits approval. Cancel a restore like any other operation, which also discards the copy."
-      operationId: "getRestore"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          format: "uuid"
-        description: "Operation ID, returned when the restore starts."
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RestoreView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/restores/{id}/approve:
-    post:
-      tags:
-      - "Restores"
-      summary: "Approve a paused restore"
-      description: "Stops the read-only server and installs its copy. A restore in place requires `confirm` except in a dry run. A rejected request leaves the restore waiting. Requires the `admin` scope."
-      operationId: "approveRestore"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          format: "uuid"
-        description: "Operation ID, returned when the restore starts."
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RestoreApprovalRequest"
-            example:
-              confirm: "db"
-        description: "On the quickstart, send these requests once first:\n\n```\nPOST /api/v1/restores {\"cluster\": \"db\", \"pauseBeforeCutover\": true}\n```"
-      responses:
-        "202":
-          description: "Accepted"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RestoreView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          description: "operation-not-waiting, confirmation-required, operation-in-progress or cluster-not-ready"
-          content:
-            application/problem+json: {}
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/routing-controls:
-    get:
-      tags:
-      - "Routing controls"
-      summary: "List routing controls"
-      description: "Each region has a control, as does each cluster in each region where it has nodes. The ETag covers all controls."
-      operationId: "listRoutingControls"
-      parameters:
-      - name: "limit"
-        in: "query"
-        required: false
-        schema:
-          type: "integer"
-          format: "int32"
-          default: 100
-          maximum: 1000
-          minimum: 1
-        description: "Maximum number of items per page."
-      - name: "after"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
-        description: "Cursor from `next` of the previous page."
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageRoutingControlView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    patch:
-      tags:
-      - "Routing controls"
-      summary: "Set several routing controls"
-      description: "Applies all changes atomically. Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
-      operationId: "setSeveralRoutingControls"
-      parameters:
-      - name: "force"
-        in: "query"
-        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - name: "override"
-        in: "query"
-        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "array"
-          default: []
-          items:
-            type: "string"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          uniqueItems: true
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RoutingControlsRequest"
-            example:
-              controls:
-              - id: "local"
-                state: "ON"
-              - id: "local/sample"
-                state: "ON"
-              reason: "Maintenance completed"
-        required: true
-      responses:
-        "200":
-          description: "The updated controls"
-          content:
-            application/json:
-              schema:
-                type: "object"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/routing-controls/{region}:
-    get:
-      tags:
-      - "Routing controls"
-      summary: "Get a region routing control"
-      operationId: "getRegionRoutingControl"
-      parameters:
-      - name: "region"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "local"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RoutingControlView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    put:
-      tags:
-      - "Routing controls"
-      summary: "Set a region routing control"
-      description: "Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
-      operationId: "setRegionRoutingControl"
-      parameters:
-      - name: "region"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "local"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - name: "override"
-        in: "query"
-        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "array"
-          default: []
-          items:
-            type: "string"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          uniqueItems: true
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RoutingControlRequest"
-            example:
-              state: "ON"
-              reason: "Maintenance completed"
-        required: true
-      responses:
-        "200":
-          description: "The updated control"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RoutingControlView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/routing-controls/{region}/{cluster}:
-    get:
-      tags:
-      - "Routing controls"
-      summary: "Get a cluster routing control"
-      operationId: "getClusterRoutingControl"
-      parameters:
-      - name: "region"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "local"
-      - name: "cluster"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cluster ID."
-        example: "sample"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RoutingControlView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    put:
-      tags:
-      - "Routing controls"
-      summary: "Set a cluster routing control"
-      description: "Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
-      operationId: "setClusterRoutingControl"
-      parameters:
-      - name: "region"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Region ID."
-        example: "local"
-      - name: "cluster"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cluster ID."
-        example: "sample"
-      - name: "force"
-        in: "query"
-        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - name: "override"
-        in: "query"
-        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
-        required: false
-        schema:
-          type: "array"
-          default: []
-          items:
-            type: "string"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          uniqueItems: true
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RoutingControlRequest"
-            example:
-              state: "ON"
-              reason: "Maintenance completed"
-        required: true
-      responses:
-        "200":
-          description: "The updated control"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RoutingControlView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/safety-rules:
-    get:
-      tags:
-      - "Safety rules"
-      summary: "List safety rules"
-      description: "Includes the built-in rule. Sorted by ID."
-      operationId: "listSafetyRules"
-      parameters:
-      - name: "limit"
-        in: "query"
-        required: false
-        schema:
-          type: "integer"
-          format: "int32"
-          default: 100
-          maximum: 1000
-          minimum: 1
-        description: "Maximum number of items per page."
-      - name: "after"
-        in: "query"
-        required: false
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cursor from `next` of the previous page."
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageSafetyRuleView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/safety-rules/{id}:
-    get:
-      tags:
-      - "Safety rules"
-      summary: "Get a safety rule"
-      operationId: "getSafetyRule"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Safety rule ID."
-        example: "change-window"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SafetyRuleView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    put:
-      tags:
-      - "Safety rules"
-      summary: "Create or replace a safety rule"
-      description: "The rule is checked in the same transaction as each change to its routing controls. A rule on a cluster's control also applies to the control of that region."
-      operationId: "putSafetyRule"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Safety rule ID."
-        example: "change-window"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SafetyRuleDeclaration"
-            example:
-              controls:
-              - "local/sample"
-              masterSwitch: "ON"
-          application/yaml:
-            schema:
-              $ref: "#/components/schemas/SafetyRuleDeclaration"
-            example: "controls:\n- \"local/sample\"\nmasterSwitch: \"ON\"\n"
-        required: true
-      responses:
-        "200":
-          description: "The updated rule"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SafetyRuleView"
-        "201":
-          description: "The new rule"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SafetyRuleView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    delete:
-      tags:
-      - "Safety rules"
-      summary: "Delete a safety rule"
-      operationId: "deleteSafetyRule"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Safety rule ID."
-        example: "change-window"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      responses:
-        "204":
-          description: "Deleted"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/safety-rules/{id}/master-switch:
-    put:
-      tags:
-      - "Safety rules"
-      summary: "Set a master switch"
-      description: "The rule's routing controls can change only while the switch is on."
-      operationId: "setMasterSwitch"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Safety rule ID."
-        example: "change-window"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/MasterSwitchRequest"
-            example:
-              state: "OFF"
-              reason: "Change freeze"
-        required: true
-        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/safety-rules/change-window {\"controls\": [\"local/sample\"], \"masterSwitch\": \"ON\"}\n```"
-      responses:
-        "200":
-          description: "The updated rule"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SafetyRuleView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/silences:
-    get:
-      tags:
-      - "Alerts"
-      summary: "List silences"
-      description: "Returns all active silences on one page, oldest first."
-      operationId: "listSilences"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageSilence"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    post:
-      tags:
-      - "Alerts"
-      summary: "Silence alerts"
-      description: "Matching alerts still fire and are listed, but are not delivered until the silence ends."
-      operationId: "createSilence"
-      parameters:
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SilenceRequest"
-            example:
-              labels:
-                node: "node-1"
-              duration: "2h"
-              reason: "Disk replacement"
-        required: true
-      responses:
-        "201":
-          description: "The new silence"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Silence"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "health-service"
-  /api/v1/silences/{id}:
-    get:
-      tags:
-      - "Alerts"
-      summary: "Get a silence"
-      operationId: "getSilence"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "integer"
-          format: "int64"
-          minimum: 1
-        description: "Silence ID, returned when the silence is created."
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Silence"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    delete:
-      tags:
-      - "Alerts"
-      summary: "End a silence"
-      description: "The alerts that it withheld are delivered if they still fire."
-      operationId: "deleteSilence"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "integer"
-          format: "int64"
-          minimum: 1
-        description: "Silence ID, returned when the silence is created."
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      responses:
-        "204":
-          description: "Ended"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "health-service"
-  /api/v1/snapshots:
-    get:
-      tags:
-      - "Snapshots"
-      summary: "List database snapshots"
-      description: "Returns the oldest first."
-      operationId: "listSnapshots"
-      parameters:
-      - name: "cluster"
-        in: "query"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Filters by cluster ID."
-        example: "db"
-      - name: "repository"
-        in: "query"
-        description: "Repository of the cluster."
-        required: false
-        schema:
-          type: "string"
-          default: "FIRST"
-          enum:
-          - "FIRST"
-          - "SECOND"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageBackup"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    post:
-      tags:
-      - "Snapshots"
-      summary: "Take a database snapshot"
-      description: "Takes a full backup that retention never deletes. Restore it with `target.snapshot`."
-      operationId: "takeSnapshot"
-      parameters:
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SnapshotRequest"
-            example:
-              cluster: "db"
-              name: "before-upgrade"
-        required: true
-      responses:
-        "202":
-          description: "Accepted"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/snapshots/control-plane:
-    get:
-      tags:
-      - "Snapshots"
-      summary: "Export the control plane's state"
-      description: "Returns all declarations and resources at one revision as gzip-compressed JSON. The file contains secrets, so this requires the scope `admin`. It is encrypted with the first key of `holdfast.store.encryption-keys`, if that is set."
-      operationId: "exportControlPlane"
-      responses:
-        "200":
-          description: "The snapshot file"
-          content:
-            application/gzip:
-              schema:
-                type: "string"
-                format: "binary"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    put:
-      tags:
-      - "Snapshots"
-      summary: "Import the control plane's state"
-      description: "Adds an exported snapshot to the store in one transaction. Active-passive clusters stay blocked until `POST /api/v1/clusters/{id}/failover/acknowledge` adopts their current primary. Unfinished deployments and evacuations are paused."
-      operationId: "importControlPlane"
-      parameters:
-      - name: "merge"
-        in: "query"
-        description: "Allows a store that has declarations. They are kept, and the rest is added."
-        required: false
-        schema:
-          type: "boolean"
-          default: false
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/gzip:
-            schema:
-              type: "string"
-              format: "binary"
-        required: true
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SnapshotImportView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          description: "The file exceeds 32 MiB, or the `max-body` setting of the API proxy"
-          content:
-            application/problem+json: {}
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/snapshots/{cluster}/{name}:
-    delete:
-      tags:
-      - "Snapshots"
-      summary: "Delete a database snapshot"
-      description: "Removes the name and applies retention, which deletes the backup unless it is still needed."
-      operationId: "deleteSnapshot"
-      parameters:
-      - name: "cluster"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Cluster ID."
-        example: "db"
-      - name: "name"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-        description: "Snapshot name."
-        example: "before-upgrade"
-      - name: "repository"
-        in: "query"
-        description: "Repository of the cluster."
-        required: false
-        schema:
-          type: "string"
-          default: "FIRST"
-          enum:
-          - "FIRST"
-          - "SECOND"
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      responses:
-        "202":
-          description: "Accepted"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/status:
-    get:
-      tags:
-      - "Status"
-      summary: "Get system status"
-      description: "Returns regions, clusters and nodes as this gateway sees them."
-      operationId: "getSystemStatus"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StatusView"
-    x-service: "gateway-service"
-  /api/v1/status/stream:
-    get:
-      tags:
-      - "Status"
-      summary: "Stream system status"
-      description: "Sends the full status as a server-sent event on connection and after changes, at most five times per second. Use `curl -N`, because Swagger UI cannot display streams."
-      operationId: "streamSystemStatus"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            text/event-stream:
-              schema:
-                $ref: "#/components/schemas/StatusView"
-    x-service: "gateway-service"
-  /api/v1/store:
-    get:
-      tags:
-      - "Store"
-      summary: "Get the store cluster"
-      description: "Works while the store is down. The events are copied to the journal as `STORE_CHANGED`."
-      operationId: "getStore"
-      responses:
-        "200":
-          description: "OK"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StoreView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/store/degrade:
-    post:
-      tags:
-      - "Store"
-      summary: "Run the store without a standby"
-      description: "Lets the store's primary acknowledge commits alone until a standby has caught up. Requires the scope `admin`."
-      operationId: "degradeStore"
-      parameters:
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/DegradeRequest"
-            example:
-              reason: "Both standbys are lost"
-        required: true
-      responses:
-        "200":
-          description: "Dry run: the resulting state"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StoreView"
-        "202":
-          description: "Accepted; poll the URL in Location for progress"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StoreView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/store/failover:
-    post:
-      tags:
-      - "Store"
-      summary: "Start a failover of the store"
-      description: "Replaces the store's primary regardless of its health. With `allowDataLoss`, this recovers from the permanent loss of two nodes."
-      operationId: "startStoreFailover"
-      parameters:
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/FailoverRequest"
-            example:
-              reason: "Failover drill"
-      responses:
-        "200":
-          description: "Dry run: the resulting state"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StoreView"
-        "202":
-          description: "Accepted; poll the URL in Location for progress"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StoreView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-  /api/v1/store/switchover:
-    post:
-      tags:
-      - "Store"
-      summary: "Start a switchover of the store"
-      description: "Moves the store's primary without data loss. It cannot be scheduled. Like the other requests to the store cluster, it fails with `store-not-managed` if the store is external or a single server."
-      operationId: "startStoreSwitchover"
-      parameters:
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SwitchoverRequest"
-            example:
-              reason: "Planned maintenance"
-      responses:
-        "200":
-          description: "Dry run: the resulting state"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StoreView"
-        "202":
-          description: "Accepted; poll the URL in Location for progress"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StoreView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "failover-service"
-components:
-  securitySchemes:
-    bearer:
-      type: "http"
-      scheme: "bearer"
-      description: "A token with the `read`, `operate` or `admin` scope."
-  parameters:
-    Idempotency-Key:
-      name: "Idempotency-Key"
-      in: "header"
-      description: "Unique key. Repeating a request with the same key has no further effect."
-      schema:
-        type: "string"
-        maxLength: 255
-        minLength: 1
-    If-Match:
-      name: "If-Match"
-      in: "header"
-      description: "Applies the change only if this ETag, including its quotes, is current."
-      schema:
-        type: "string"
-    If-None-Match:
-      name: "If-None-Match"
-      in: "header"
-      description: "Set to `*` to fail if the resource already exists."
-      schema:
-        type: "string"
-    dryRun:
-      name: "dryRun"
-      in: "query"
-      description: "Validates and previews the change without applying it. Defaults to `false`."
-      schema:
-        type: "boolean"
-  responses:
-    Problem400:
-      description: "Malformed request; `errors` identifies the parameter, header or field"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem401:
-      description: "No valid bearer token"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem403:
-      description: "The token lacks the required scope"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem404:
-      description: "Resource not found"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem409:
-      description: "Conflict with the current state"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem412:
-      description: "The If-Match or If-None-Match precondition failed"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem413:
-      description: "The request body exceeds 1 MiB"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem415:
-      description: "Unsupported media type"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem422:
-      description: "Validation failed (see `errors`), or the Idempotency-Key was used for another request"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem503:
-      description: "The store or a required service is unavailable"
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-  schemas:
-    AcknowledgeRequest:
-      type: "object"
-      properties:
-        comment:
-          type: "string"
-          description: "Comment for other operators. None by default."
-    ActiveFailover:
-      type: "object"
-      properties:
-        kind:
-          type: "string"
-          enum:
-          - "AUTOMATIC_FAILOVER"
-          - "MANUAL_FAILOVER"
-          - "SWITCHOVER"
-          - "SPARE_ACTIVATION"
-          description: "Kind of role change."
-        formerPrimary:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Primary at the start."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        cause:
-          type: "string"
-          description: "Human-readable cause."
-        target:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Candidate requested by the operator, if any."
-        allowDataLoss:
-          type: "string"
-          description: "Operator's reason for allowing data loss in this failover. Absent unless allowed."
-        lastFailedCandidate:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Last candidate whose promotion timed out."
-        catchingUp:
-          $ref: "#/components/schemas/ActiveFailoverCatchingUp"
-          description: "Candidate that is fetching missing WAL before promotion, if any."
-        awaitingPoolers:
-          type: "boolean"
-          description: "True while a switchover has yet to pause the declared poolers. Otherwise absent."
-    ActiveFailoverCatchingUp:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID of the candidate."
-        source:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Standby that supplies the WAL. Absent once the candidate must detach."
-        end:
-          type: "string"
-          example: "16/B374D848"
-          description: "LSN that covers every acknowledged write."
-    AdminStateRequest:
-      type: "object"
-      properties:
-        adminState:
-          type: "string"
-          enum:
-          - "ENABLED"
-          - "DRAINING"
-          - "MAINTENANCE"
-          description: "Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE` is out of service."
-        reason:
-          type: "string"
-          description: "Reason, recorded in the journal."
-      required:
-      - "adminState"
-    AgentReport:
-      type: "object"
-      properties:
-        instance:
-          type: "string"
-          description: "ID of the agent process, which changes on each start."
-        sequence:
-          type: "integer"
-          format: "int64"
-          description: "Sequence number of the report within this process."
-        uptime:
-          type: "string"
-          example: "500ms"
-          description: "Agent uptime, including time spent suspended."
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID."
-        acceptedToken:
-          $ref: "#/components/schemas/FencingToken"
-          description: "Highest fencing token persisted. Commands with lower tokens are rejected."
-        lastCommand:
-          $ref: "#/components/schemas/CommandResponse"
-          description: "Result of the last command, without a nested report. Absent before the first command."
-        state:
-          type: "string"
-          enum:
-          - "ABSENT"
-          - "STOPPED"
-          - "STARTING"
-          - "RUNNING"
-          - "CLOSED"
-          - "FENCED"
-          - "CRASHED"
-          description: "PostgreSQL state. `ABSENT` has no data directory, `CLOSED` runs but rejects clients, and `FENCED` stays stopped until a command starts it."
-        stateDetail:
-          type: "string"
-          description: "Human-readable explanation of the state."
-        role:
-          type: "string"
-          enum:
-          - "PRIMARY"
-          - "STANDBY"
-          description: "Replication role. Absent while PostgreSQL is not running and no command has assigned one."
-        promotable:
-          type: "string"
-          enum:
-          - "NO"
-          - "PREPARED"
-          - "DETACHED"
-          description: "Readiness for promotion. `PREPARED` still streams WAL; `DETACHED` has durably stopped streaming."
-        stoppedCleanly:
-          type: "boolean"
-          description: "Whether PostgreSQL is stopped and wrote a shutdown checkpoint."
-        position:
-          $ref: "#/components/schemas/WalPosition"
-          description: "Timeline and flush LSN. Known for a stopped server only after a clean shutdown, and for a standby only once it is consistent."
-        forkedAt:
-          type: "string"
-          example: "16/B374D848"
-          description: "LSN at which the current timeline began."
-        upstream:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node from which this standby streams, if any."
-        sender:
-          $ref: "#/components/schemas/AgentReportSender"
-          description: "Synchronous replication state. Primary only."
-        clonedBy:
-          $ref: "#/components/schemas/FencingToken"
-          description: "Token of the command that cloned the data directory. Absent if it is not a clone."
-        replayed:
-          type: "string"
-          example: "16/B374D848"
-          description: "Replay LSN of a standby."
-        standbys:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/StandbyView"
-          description: "Standbys that stream from this server."
-        systemIdentifier:
-          type: "string"
-          description: "PostgreSQL system identifier, equal on all nodes of a cluster."
-        serverVersion:
-          type: "integer"
-          format: "int32"
-          description: "PostgreSQL version number, such as 180001."
-        lastPause:
-          $ref: "#/components/schemas/AgentReportProcessPause"
-          description: "Last process pause or clock jump detected."
-        retainedDirectories:
-          type: "array"
-          items:
-            type: "string"
-          description: "Replaced data directories that are still retained."
-        lastRestartId:
-          type: "string"
-          description: "ID of the last restart command, once a server that started after it is running."
-        parameters:
-          $ref: "#/components/schemas/NodeParameters"
-          description: "State of the declared PostgreSQL parameters."
-        slots:
-          type: "array"
-          items:
-            type: "string"
-          description: "Replication slots that Holdfast created on this server."
-        exposure:
-          $ref: "#/components/schemas/DataLossExposure"
-          description: "Remaining lease and WAL that other nodes may lack."
-    AgentReportProcessPause:
-      type: "object"
-      properties:
-        at:
-          type: "string"
-          format: "date-time"
-          description: "Detection time."
-        duration:
-          type: "string"
-          example: "500ms"
-          description: "Duration of the pause."
-        clockMovedBy:
-          type: "string"
-          example: "500ms"
-          description: "Additional change of the wall clock. Negative if it was set back."
-    AgentReportSender:
-      type: "object"
-      properties:
-        effective:
-          $ref: "#/components/schemas/SyncQuorum"
-          description: "Synchronous quorum applied by every WAL sender."
-        since:
-          type: "string"
-          example: "16/B374D848"
-          description: "LSN at which that quorum took effect."
-        flushed:
-          type: "object"
-          additionalProperties:
-            type: "string"
-            example: "16/B374D848"
-          description: "Flush LSN of each connected standby, by node ID."
-    AlertAcknowledgement:
-      type: "object"
-      properties:
-        by:
-          type: "string"
-          description: "Name of the caller."
-        at:
-          type: "string"
-          format: "date-time"
-          description: "Time of the acknowledgement."
-        comment:
-          type: "string"
-          description: "Comment for other operators."
-    AlertRuleDeclaration:
-      type: "object"
-      properties:
-        enabled:
-          type: "boolean"
-          description: "Whether the rule fires. Default `true`."
-        severity:
-          type: "string"
-          enum:
-          - "WARNING"
-          - "CRITICAL"
-          description: "Severity of new alerts. The default depends on the rule."
-        pendingPeriod:
-          type: "string"
-          example: "500ms"
-          description: "How long the condition must hold before the alert fires, up to `7d`. The default depends on the rule."
-        threshold:
-          type: "integer"
-          format: "int64"
-          description: "Threshold in the rule's unit, only for a rule that has a unit. The default depends on the rule."
-    AlertRuleView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          enum:
-          - "NODE_DOWN"
-          - "REGION_DOWN"
-          - "CLUSTER_DOWN"
-          - "REDUNDANCY_LOST"
-          - "FAILOVER_BLOCKED"
-          - "FAILOVER_NOT_READY"
-          - "DURABILITY_WEAKENED"
-          - "REPLICATION_LAG"
-          - "REPLICATION_SLOT_LAG"
-          - "REPLICATION_SLOT_LOST"
-          - "DISK_SPACE_LOW"
-          - "NODE_PROBLEM"
-          - "NO_OBSERVER_QUORUM"
-          - "CERTIFICATE_EXPIRING"
-          - "BACKUP_STALE"
-          - "BACKUP_FAILING"
-          - "VERIFICATION_FAILED"
-          - "DRILL_OBJECTIVE_MISSED"
-          - "CONTROL_PLANE_DEGRADED"
-          - "STORE_UNAVAILABLE"
-          description: "Rule ID."
-        description:
-          type: "string"
-          description: "Condition that the rule detects."
-        enabled:
-          type: "boolean"
-          description: "Whether the rule fires."
-        severity:
-          type: "string"
-          enum:
-          - "WARNING"
-          - "CRITICAL"
-          description: "Severity of new alerts."
-        pendingPeriod:
-          type: "string"
-          example: "500ms"
-          description: "How long the condition must hold before the alert fires."
-        threshold:
-          type: "integer"
-          format: "int64"
-          description: "Threshold in `unit`. Absent if the rule has none."
-        unit:
-          type: "string"
-          enum:
-          - "NONE"
-          - "PERCENT"
-          - "BYTES"
-          - "HOURS"
-          - "DAYS_LEFT"
-          description: "Unit of the threshold. `DAYS_LEFT` fires below the threshold, and the others at or above it."
-        runbookUrl:
-          type: "string"
-          description: "Link to the rule's runbook."
-    AlertView:
-      type: "object"
-      properties:
-        id:
-          type: "integer"
-          format: "int64"
-          description: "ID of this occurrence. A condition that returns gets a new ID."
-        rule:
-          type: "string"
-          enum:
-          - "NODE_DOWN"
-          - "REGION_DOWN"
-          - "CLUSTER_DOWN"
-          - "REDUNDANCY_LOST"
-          - "FAILOVER_BLOCKED"
-          - "FAILOVER_NOT_READY"
-          - "DURABILITY_WEAKENED"
-          - "REPLICATION_LAG"
-          - "REPLICATION_SLOT_LAG"
-          - "REPLICATION_SLOT_LOST"
-          - "DISK_SPACE_LOW"
-          - "NODE_PROBLEM"
-          - "NO_OBSERVER_QUORUM"
-          - "CERTIFICATE_EXPIRING"
-          - "BACKUP_STALE"
-          - "BACKUP_FAILING"
-          - "VERIFICATION_FAILED"
-          - "DRILL_OBJECTIVE_MISSED"
-          - "CONTROL_PLANE_DEGRADED"
-          - "STORE_UNAVAILABLE"
-          description: "Rule that fired."
-        state:
-          type: "string"
-          enum:
-          - "FIRING"
-          - "RESOLVED"
-          description: "Whether the condition still holds."
-        severity:
-          type: "string"
-          enum:
-          - "WARNING"
-          - "CRITICAL"
-          description: "Severity of the rule when the alert fired."
-        labels:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Affected resource, by `region`, `cluster`, `node`, `plan` or `component`."
-        summary:
-          type: "string"
-          description: "Description of the condition when the alert fired."
-        runbookUrl:
-          type: "string"
-          description: "Link to the rule's runbook."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "When the condition began."
-        resolvedAt:
-          type: "string"
-          format: "date-time"
-          description: "When the alert resolved. Absent while it fires."
-        acknowledgement:
-          $ref: "#/components/schemas/AlertAcknowledgement"
-          description: "Who is working on the alert, if anyone."
-        silencedBy:
-          type: "array"
-          items:
-            type: "integer"
-            format: "int64"
-          description: "IDs of the active silences that match a firing alert."
-    ApplicationScale:
-      type: "object"
-      properties:
-        nodes:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Number of instances, or their minimum if the region is autoscaled."
-      required:
-      - "nodes"
-    ApplicationSettings:
-      type: "object"
-      properties:
-        regions:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/ApplicationSettingsRegionSettings"
-          minProperties: 1
-          description: "Settings for each region in which the application runs, by region ID."
-        rollout:
-          $ref: "#/components/schemas/RolloutPlan"
-          description: "Default rollout plan for deployments."
-        stopTimeout:
-          type: "string"
-          example: "500ms"
-          description: "Time allowed for an instance to shut down before it is killed. Defaults to `30s`."
-      required:
-      - "regions"
-    ApplicationSettingsRegionSettings:
-      type: "object"
-      properties:
-        nodes:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Number of instances, or the initial number with `scaling`."
-        environment:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Environment variables, which override those of the release. Values are shown as `***`. Defaults to none."
-        scaling:
-          $ref: "#/components/schemas/Scaling"
-          description: "Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default."
-        resources:
-          $ref: "#/components/schemas/Resources"
-          description: "Resources per instance, which override those of the release."
-      required:
-      - "nodes"
-    ApplicationView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Application ID, which is also the ID of its cluster."
-        declaration:
-          $ref: "#/components/schemas/ApplicationSettings"
-          description: "Declared settings."
-        paused:
-          type: "string"
-          description: "Why Holdfast leaves the instances and pods as they are. Absent unless the application is paused."
-        deployment:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "ID of the latest deployment. Absent before the first."
-        instances:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/Instance"
-          description: "Running and pending instances on hosts."
-        pods:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/PodSet"
-          description: "Running and pending pod sets in Kubernetes."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    Artifact:
-      type: "object"
-      properties:
-        url:
-          type: "string"
-          format: "uri"
-          description: "HTTP or HTTPS download URL. Its user information and query are secrets."
-        sha256:
-          type: "string"
-          pattern: "[0-9a-f]{64}"
-          description: "SHA-256 digest in lowercase hexadecimal. A file that does not match is never run."
-      required:
-      - "sha256"
-      - "url"
-    AzureContainer:
-      type: "object"
-      properties:
-        account:
-          type: "string"
-          pattern: "[a-z0-9]{3,24}"
-          description: "Name of the storage account."
-        container:
-          type: "string"
-          pattern: "[a-z0-9][a-z0-9-]{1,61}[a-z0-9]"
-          description: "Name of an existing container."
-        endpoint:
-          type: "string"
-          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
-          description: "HTTPS URL of the service, without the account. Defaults to `https://blob.core.windows.net`."
-        path:
-          type: "string"
-          maxLength: 500
-          minLength: 0
-          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
-          description: "Prefix of all blobs. Defaults to `/holdfast`."
-        pathStyle:
-          type: "boolean"
-          description: "Whether the account is part of the path instead of the host name. Defaults to `false`."
-        accountKey:
-          type: "string"
-          description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
-        sasToken:
-          type: "string"
-          description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
-        caCertificate:
-          type: "string"
-          description: "PEM certificates that replace the system's trust store. Defaults to none."
-      required:
-      - "account"
-      - "container"
-    AzureContainerPatch:
-      type: "object"
-      properties:
-        account:
-          type:
-          - "string"
-          - "null"
-          pattern: "[a-z0-9]{3,24}"
-          description: "Name of the storage account."
-        container:
-          type:
-          - "string"
-          - "null"
-          pattern: "[a-z0-9][a-z0-9-]{1,61}[a-z0-9]"
-          description: "Name of an existing container."
-        endpoint:
-          type:
-          - "string"
-          - "null"
-          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
-          description: "HTTPS URL of the service, without the account. Defaults to `https://blob.core.windows.net`."
-        path:
-          type:
-          - "string"
-          - "null"
-          maxLength: 500
-          minLength: 0
-          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
-          description: "Prefix of all blobs. Defaults to `/holdfast`."
-        pathStyle:
-          type:
-          - "boolean"
-          - "null"
-          description: "Whether the account is part of the path instead of the host name. Defaults to `false`."
-        accountKey:
-          type:
-          - "string"
-          - "null"
-          description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
-        sasToken:
-          type:
-          - "string"
-          - "null"
-          description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
-        caCertificate:
-          type:
-          - "string"
-          - "null"
-          description: "PEM certificates that replace the system's trust store. Defaults to none."
-    Backup:
-      type: "object"
-      properties:
-        label:
-          type: "string"
-          description: "Name in the repository."
-        type:
-          type: "string"
-          enum:
-          - "FULL"
-          - "DIFFERENTIAL"
-          - "INCREMENTAL"
-          description: "Backup type."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        completedAt:
-          type: "string"
-          format: "date-time"
-          description: "End time, which may be rounded down to a second."
-        timeline:
-          type: "integer"
-          format: "int32"
-          description: "Timeline on which it was taken."
-        startLsn:
-          type: "string"
-          example: "16/B374D848"
-          description: "LSN at which replay starts."
-        stopLsn:
-          type: "string"
-          example: "16/B374D848"
-          description: "LSN from which a restored copy is consistent."
-        databaseBytes:
-          type: "integer"
-          format: "int64"
-          description: "Size of the restored data, in bytes."
-        repositoryBytes:
-          type: "integer"
-          format: "int64"
-          description: "Space that it adds to the repository, in bytes."
-        dependsOn:
-          type: "array"
-          items:
-            type: "string"
-          description: "Labels of the backups that hold its unchanged files."
-        snapshot:
-          type: "string"
-          description: "Name under which it is exempt from retention, if any."
-        verifiedAt:
-          type: "string"
-          format: "date-time"
-          description: "Time of its last successful restore verification, if any."
-        job:
-          type: "string"
-          description: "ID of the agent job that took it. Absent if Holdfast did not take it."
-        integrity:
-          type: "string"
-          enum:
-          - "CLEAN"
-          - "CORRUPT"
-          - "NOT_CHECKED"
-          description: "`CLEAN` if all page checksums were valid and all files are present, `CORRUPT` if pages or files are damaged or missing, and `NOT_CHECKED` if no damage is known but the pages were not checked. A restore uses a corrupt backup only if `target.backup` names it."
-        defect:
-          $ref: "#/components/schemas/BackupDefect"
-          description: "Why the backup does not count for retention. Absent if no defect is known."
-    BackupDefect:
-      type: "object"
-      properties:
-        kind:
-          type: "string"
-          enum:
-          - "INVALID_PAGES"
-          - "DAMAGED_FILES"
-          - "UNREADABLE_METADATA"
-          - "FAILED_VERIFICATION"
-          description: "Type of the defect. Every type but `FAILED_VERIFICATION` makes the backup corrupt."
-        detail:
-          type: "string"
-          description: "Description of the defect."
-    BackupRepository:
-      type: "object"
-      properties:
-        directory:
-          type: "string"
-          description: "Absolute path at which every node sees the same storage. Set exactly one of this, `s3`, `azure` and `gcs`."
-        s3:
-          $ref: "#/components/schemas/S3Bucket"
-          description: "S3-compatible bucket. Requires pgBackRest."
-        azure:
-          $ref: "#/components/schemas/AzureContainer"
-          description: "Container in Azure Blob Storage. Requires pgBackRest."
-        gcs:
-          $ref: "#/components/schemas/GcsBucket"
-          description: "Bucket in Google Cloud Storage. Requires pgBackRest."
-        encryptionKey:
-          type: "string"
-          description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
-    BackupRepositoryPatch:
-      type: "object"
-      properties:
-        directory:
-          type:
-          - "string"
-          - "null"
-          description: "Absolute path at which every node sees the same storage. Set exactly one of this, `s3`, `azure` and `gcs`."
-        s3:
-          description: "S3-compatible bucket. Requires pgBackRest."
-          oneOf:
-          - $ref: "#/components/schemas/S3BucketPatch"
-          - type: "null"
-        azure:
-          description: "Container in Azure Blob Storage. Requires pgBackRest."
-          oneOf:
-          - $ref: "#/components/schemas/AzureContainerPatch"
-          - type: "null"
-        gcs:
-          description: "Bucket in Google Cloud Storage. Requires pgBackRest."
-          oneOf:
-          - $ref: "#/components/schemas/GcsBucketPatch"
-          - type: "null"
-        encryptionKey:
-          type:
-          - "string"
-          - "null"
-          description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
-    BackupRequest:
-      type: "object"
-      properties:
-        type:
-          type: "string"
-          enum:
-          - "FULL"
-          - "DIFFERENTIAL"
-          - "INCREMENTAL"
-          description: "Backup type. With the built-in engine, every backup is full. Defaults to `FULL`."
-        repository:
-          type: "string"
-          enum:
-          - "FIRST"
-          - "SECOND"
-          description: "Repository that receives the backup. Defaults to `FIRST`."
-    BackupRetention:
-      type: "object"
-      properties:
-        window:
-          type: "string"
-          example: "500ms"
-          description: "How far back the cluster stays restorable to any point in time, such as `30d`. Set at most one of this and `fullBackups`. Without either, the window is 14 days, and backups that Holdfast did not take are never deleted."
-        fullBackups:
-          type: "integer"
-          format: "int32"
-          description: "Number of restorable full backups that are kept with all later backups and WAL. Manual backups count too."
-    BackupRetentionPatch:
-      type: "object"
-      properties:
-        window:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "How far back the cluster stays restorable to any point in time, such as `30d`. Set at most one of this and `fullBackups`. Without either, the window is 14 days, and backups that Holdfast did not take are never deleted."
-        fullBackups:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          description: "Number of restorable full backups that are kept with all later backups and WAL. Manual backups count too."
-    BackupSchedule:
-      type: "object"
-      properties:
-        full:
-          type: "string"
-          description: "Cron expression for full backups, such as `0 1 * * 0`. Defaults to none."
-        differential:
-          type: "string"
-          description: "Cron expression for backups of the changes since the last full backup. Defaults to none."
-        incremental:
-          type: "string"
-          description: "Cron expression for backups of the changes since the last backup. Defaults to none."
-        verification:
-          type: "string"
-          description: "Cron expression for restore verifications. Defaults to none."
-        timeZone:
-          type: "string"
-          maxLength: 100
-          minLength: 0
-          description: "IANA time zone of the expressions. Defaults to `UTC`."
-    BackupSchedulePatch:
-      type: "object"
-      properties:
-        full:
-          type:
-          - "string"
-          - "null"
-          description: "Cron expression for full backups, such as `0 1 * * 0`. Defaults to none."
-        differential:
-          type:
-          - "string"
-          - "null"
-          description: "Cron expression for backups of the changes since the last full backup. Defaults to none."
-        incremental:
-          type:
-          - "string"
-          - "null"
-          description: "Cron expression for backups of the changes since the last backup. Defaults to none."
-        verification:
-          type:
-          - "string"
-          - "null"
-          description: "Cron expression for restore verifications. Defaults to none."
-        timeZone:
-          type:
-          - "string"
-          - "null"
-          maxLength: 100
-          minLength: 0
-          description: "IANA time zone of the expressions. Defaults to `UTC`."
-    BackupSettings:
-      type: "object"
-      properties:
-        engine:
-          type: "string"
-          enum:
-          - "PGBACKREST"
-          - "BUILT_IN"
-          description: "Program that writes the repositories. `BUILT_IN` needs no pgBackRest, but takes only full, uncompressed backups to an unencrypted directory. Defaults to `PGBACKREST`."
-        repository:
-          $ref: "#/components/schemas/BackupRepository"
-          description: "Location of the backups and the archived WAL."
-        secondRepository:
-          $ref: "#/components/schemas/BackupRepository"
-          description: "Another location that receives all WAL, and has backups of its own. Defaults to none."
-        schedule:
-          $ref: "#/components/schemas/BackupSchedule"
-          description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
-        retention:
-          $ref: "#/components/schemas/BackupRetention"
-          description: "Which backups are kept. Snapshots and the last verified backup are kept in addition."
-        parallelism:
-          type: "integer"
-          format: "int32"
-          description: "Number of pgBackRest processes. Defaults to one per CPU core, up to 4."
-        pgbackrest:
-          $ref: "#/components/schemas/PgBackRestOptions"
-          description: "Options of pgBackRest, for both repositories. Defaults to the default of each option."
-      required:
-      - "repository"
-    BackupSettingsPatch:
-      type: "object"
-      properties:
-        engine:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "PGBACKREST"
-          - "BUILT_IN"
-          - null
-          description: "Program that writes the repositories. `BUILT_IN` needs no pgBackRest, but takes only full, uncompressed backups to an unencrypted directory. Defaults to `PGBACKREST`."
-        repository:
-          description: "Location of the backups and the archived WAL."
-          oneOf:
-          - $ref: "#/components/schemas/BackupRepositoryPatch"
-          - type: "null"
-        secondRepository:
-          description: "Another location that receives all WAL, and has backups of its own. Defaults to none."
-          oneOf:
-          - $ref: "#/components/schemas/BackupRepositoryPatch"
-          - type: "null"
-        schedule:
-          description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
-          oneOf:
-          - $ref: "#/components/schemas/BackupSchedulePatch"
-          - type: "null"
-        retention:
-          description: "Which backups are kept. Snapshots and the last verified backup are kept in addition."
-          oneOf:
-          - $ref: "#/components/schemas/BackupRetentionPatch"
-          - type: "null"
-        parallelism:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          description: "Number of pgBackRest processes. Defaults to one per CPU core, up to 4."
-        pgbackrest:
-          description: "Options of pgBackRest, for both repositories. Defaults to the default of each option."
-          oneOf:
-          - $ref: "#/components/schemas/PgBackRestOptionsPatch"
-          - type: "null"
-    BackupStatus:
-      type: "object"
-      properties:
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        repository:
-          type: "string"
-          description: "Path or URL of the first repository, which the fields up to `lastVerification` describe."
-        archiving:
-          type: "boolean"
-          description: "Whether the primary archives WAL, its last attempt succeeded, and no file has waited for a minute."
-        pendingSegments:
-          type: "integer"
-          format: "int32"
-          description: "Completed WAL files that the primary has not archived yet. Absent if that is unknown."
-        listedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start of the listing that `backups` and `windows` show, which can be minutes ago for a large archive. Absent if the repository cannot be read or is still being listed; they are then unknown, although empty."
-        backups:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/Backup"
-          description: "Backups in the repository, oldest first."
-        windows:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/RecoveryWindow"
-          description: "Periods to which the cluster can be restored."
-        archivedUntil:
-          type: "string"
-          format: "date-time"
-          description: "Time up to which a restore can recover every commit. It is current while the primary confirms that it has no commit outside the archive. Absent if no backup can be restored, or if the timeline is ambiguous."
-        lastVerification:
-          $ref: "#/components/schemas/VerificationReport"
-          description: "Report of the last restore verification, if any."
-        secondRepository:
-          $ref: "#/components/schemas/BackupStatusRepositoryStatus"
-          description: "State of the second repository, if one is declared."
-        running:
-          $ref: "#/components/schemas/BackupStatusRunningBackup"
-          description: "Backup, verification or deletion in progress, if any."
-        problems:
-          type: "array"
-          items:
-            type: "string"
-          description: "Conditions that need attention in either repository. Empty if there are none."
-    BackupStatusRepositoryStatus:
-      type: "object"
-      properties:
-        repository:
-          type: "string"
-          description: "Path or URL of the repository."
-        archiving:
-          type: "boolean"
-          description: "Whether the primary archives WAL to it, its last attempt succeeded, and no file has waited for a minute."
-        pendingSegments:
-          type: "integer"
-          format: "int32"
-          description: "Completed WAL files that it has not received yet. Absent if that is unknown."
-        listedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start of the listing that `backups` and `windows` show. Absent if they are unknown."
-        backups:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/Backup"
-          description: "Backups in the repository, oldest first."
-        windows:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/RecoveryWindow"
-          description: "Periods to which the cluster can be restored from it."
-        archivedUntil:
-          type: "string"
-          format: "date-time"
-          description: "Time up to which a restore from it can recover every commit. Absent if no backup can be restored."
-        lastVerification:
-          $ref: "#/components/schemas/VerificationReport"
-          description: "Report of the last restore verification in it, if any."
-        problems:
-          type: "array"
-          items:
-            type: "string"
-          description: "Conditions that need attention in it. Empty if there are none."
-    BackupStatusRunningBackup:
-      type: "object"
-      properties:
-        operation:
-          type: "string"
-          format: "uuid"
-          description: "Operation ID, with which it can be canceled."
-        type:
-          type: "string"
-          description: "Operation type."
-        progress:
-          $ref: "#/components/schemas/JobProgress"
-          description: "Progress of the running job. Absent if its agent reports none."
-    BackupVerificationRequest:
-      type: "object"
-      properties:
-        target:
-          $ref: "#/components/schemas/RecoveryTarget"
-          description: "Point to which the scratch instance is restored. Defaults to the end of the archive."
-    Balancing:
-      type: "object"
-      properties:
-        policy:
-          type: "string"
-          enum:
-          - "WEIGHTED_ROUND_ROBIN"
-          - "LEAST_REQUEST"
-          - "CONSISTENT_HASH"
-          description: "Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`."
-        hashKey:
-          $ref: "#/components/schemas/HashKey"
-          description: "Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address."
-        panicThreshold:
-          type: "integer"
-          format: "int32"
-          maximum: 100
-          minimum: 0
-          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
-        preferZone:
-          type: "boolean"
-          description: "Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`."
-        slowStart:
-          type: "string"
-          example: "500ms"
-          description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
-        stickyCookie:
-          $ref: "#/components/schemas/StickyCookie"
-          description: "Cookie that pins a client to one node or region. Disabled by default."
-        regions:
-          $ref: "#/components/schemas/RegionPreference"
-          description: "Preference among regions. Defaults to none."
-    BalancingPatch:
-      type: "object"
-      properties:
-        policy:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "WEIGHTED_ROUND_ROBIN"
-          - "LEAST_REQUEST"
-          - "CONSISTENT_HASH"
-          - null
-          description: "Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`."
-        hashKey:
-          description: "Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address."
-          oneOf:
-          - $ref: "#/components/schemas/HashKeyPatch"
-          - type: "null"
-        panicThreshold:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 100
-          minimum: 0
-          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
-        preferZone:
-          type:
-          - "boolean"
-          - "null"
-          description: "Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`."
-        slowStart:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
-        stickyCookie:
-          description: "Cookie that pins a client to one node or region. Disabled by default."
-          oneOf:
-          - $ref: "#/components/schemas/StickyCookiePatch"
-          - type: "null"
-        regions:
-          description: "Preference among regions. Defaults to none."
-          oneOf:
-          - $ref: "#/components/schemas/RegionPreferencePatch"
-          - type: "null"
-    CacheSettings:
-      type: "object"
-      properties:
-        staleIfError:
-          type: "string"
-          example: "500ms"
-          description: "Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`."
-    CacheSettingsPatch:
-      type: "object"
-      properties:
-        staleIfError:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`."
-    CertificateCheck:
-      type: "object"
-      properties:
-        degradedBefore:
-          type: "string"
-          example: "500ms"
-          description: "Remaining certificate lifetime below which the check is degraded. Disabled by default."
-        failedBefore:
-          type: "string"
-          example: "500ms"
-          description: "Remaining certificate lifetime below which the check fails. Disabled by default."
-    CertificateCheckPatch:
-      type: "object"
-      properties:
-        degradedBefore:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Remaining certificate lifetime below which the check is degraded. Disabled by default."
-        failedBefore:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Remaining certificate lifetime below which the check fails. Disabled by default."
-    Chart:
-      type: "object"
-      properties:
-        archive:
-          $ref: "#/components/schemas/Artifact"
-          description: "Packaged chart (`.tgz`)."
-        values:
-          type: "object"
-          additionalProperties: {}
-          description: "Overrides of the chart's values. They are shown as `***`. Defaults to none."
-      required:
-      - "archive"
-    ClusterDeclaration:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID. Optional; must match the path."
-        redundancy:
-          type: "string"
-          enum:
-          - "ACTIVE_ACTIVE"
-          - "ACTIVE_PASSIVE"
-          - "N_PLUS_ONE"
-          description: "Redundancy model. Defaults to `N_PLUS_ONE` with `spares`, `ACTIVE_PASSIVE` with `postgresql` or `webhook`, otherwise `ACTIVE_ACTIVE`."
-        routes:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/Route"
-          maxItems: 250
-          minItems: 0
-          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
-        protocol:
-          type: "string"
-          enum:
-          - "HTTP1"
-          - "HTTPS"
-          - "H2C"
-          - "H2"
-          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
-        check:
-          $ref: "#/components/schemas/HealthCheck"
-          description: "Health check. Defaults to a `POSTGRESQL` check for PostgreSQL clusters, otherwise an `HTTP` check."
-        balancing:
-          $ref: "#/components/schemas/Balancing"
-          description: "Load balancing settings."
-        retries:
-          $ref: "#/components/schemas/Retries"
-          description: "Retry, hedging and timeout settings."
-        ejection:
-          $ref: "#/components/schemas/Ejection"
-          description: "Outlier detection settings."
-        limits:
-          $ref: "#/components/schemas/Limits"
-          description: "Concurrency and size limits, applied by each gateway separately."
-        drainTimeout:
-          type: "string"
-          example: "500ms"
-          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
-        synchronization:
-          $ref: "#/components/schemas/SynchronizationHook"
-          description: "Endpoint that must return 200 before a joining node receives traffic. Defaults to none."
-        restart:
-          $ref: "#/components/schemas/RestartHook"
-          description: "Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node."
-        postgresql:
-          $ref: "#/components/schemas/PostgresSettings"
-          description: "Makes this a managed PostgreSQL cluster."
-        publish:
-          $ref: "#/components/schemas/Publication"
-          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
-        webhook:
-          $ref: "#/components/schemas/WebhookSettings"
-          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL. In an N+1 cluster, they activate spares."
-        spares:
-          $ref: "#/components/schemas/SpareSettings"
-          description: "Makes this an N+1 cluster with spare nodes."
-        cache:
-          $ref: "#/components/schemas/CacheSettings"
-          description: "Enables response caching in the gateways. Disabled by default."
-        mirror:
-          $ref: "#/components/schemas/MirrorSettings"
-          description: "Mirrors requests to another cluster. Disabled by default."
-        tls:
-          $ref: "#/components/schemas/NodeTls"
-          description: "Verification of node certificates when `protocol` is `HTTPS`."
-        nodes:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/NodeDeclaration"
-          maxItems: 5000
-          minItems: 0
-          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
-    ClusterPatch:
-      type: "object"
-      properties:
-        id:
-          type:
-          - "string"
-          - "null"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID. Optional; must match the path."
-        redundancy:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "ACTIVE_ACTIVE"
-          - "ACTIVE_PASSIVE"
-          - "N_PLUS_ONE"
-          - null
-          description: "Redundancy model. Defaults to `N_PLUS_ONE` with `spares`, `ACTIVE_PASSIVE` with `postgresql` or `webhook`, otherwise `ACTIVE_ACTIVE`."
-        routes:
-          type:
-          - "array"
-          - "null"
-          items:
-            $ref: "#/components/schemas/Route"
-          maxItems: 250
-          minItems: 0
-          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
-        protocol:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "HTTP1"
-          - "HTTPS"
-          - "H2C"
-          - "H2"
-          - null
-          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
-        check:
-          description: "Health check. Defaults to a `POSTGRESQL` check for PostgreSQL clusters, otherwise an `HTTP` check."
-          oneOf:
-          - $ref: "#/components/schemas/HealthCheckPatch"
-          - type: "null"
-        balancing:
-          description: "Load balancing settings."
-          oneOf:
-          - $ref: "#/components/schemas/BalancingPatch"
-          - type: "null"
-        retries:
-          description: "Retry, hedging and timeout settings."
-          oneOf:
-          - $ref: "#/components/schemas/RetriesPatch"
-          - type: "null"
-        ejection:
-          description: "Outlier detection settings."
-          oneOf:
-          - $ref: "#/components/schemas/EjectionPatch"
-          - type: "null"
-        limits:
-          description: "Concurrency and size limits, applied by each gateway separately."
-          oneOf:
-          - $ref: "#/components/schemas/LimitsPatch"
-          - type: "null"
-        drainTimeout:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
-        synchronization:
-          description: "Endpoint that must return 200 before a joining node receives traffic. Defaults to none."
-          oneOf:
-          - $ref: "#/components/schemas/SynchronizationHookPatch"
-          - type: "null"
-        restart:
-          description: "Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node."
-          oneOf:
-          - $ref: "#/components/schemas/RestartHookPatch"
-          - type: "null"
-        postgresql:
-          description: "Makes this a managed PostgreSQL cluster."
-          oneOf:
-          - $ref: "#/components/schemas/PostgresSettingsPatch"
-          - type: "null"
-        publish:
-          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
-          oneOf:
-          - $ref: "#/components/schemas/PublicationPatch"
-          - type: "null"
-        webhook:
-          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL. In an N+1 cluster, they activate spares."
-          oneOf:
-          - $ref: "#/components/schemas/WebhookSettingsPatch"
-          - type: "null"
-        spares:
-          description: "Makes this an N+1 cluster with spare nodes."
-          oneOf:
-          - $ref: "#/components/schemas/SpareSettingsPatch"
-          - type: "null"
-        cache:
-          description: "Enables response caching in the gateways. Disabled by default."
-          oneOf:
-          - $ref: "#/components/schemas/CacheSettingsPatch"
-          - type: "null"
-        mirror:
-          description: "Mirrors requests to another cluster. Disabled by default."
-          oneOf:
-          - $ref: "#/components/schemas/MirrorSettingsPatch"
-          - type: "null"
-        tls:
-          description: "Verification of node certificates when `protocol` is `HTTPS`."
-          oneOf:
-          - $ref: "#/components/schemas/NodeTlsPatch"
-          - type: "null"
-        nodes:
-          type:
-          - "array"
-          - "null"
-          items:
-            $ref: "#/components/schemas/NodeDeclaration"
-          maxItems: 5000
-          minItems: 0
-          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
-    ClusterPrimaryPause:
-      type: "object"
-      properties:
-        by:
-          type: "string"
-          description: "User who paused failover."
-        reason:
-          type: "string"
-          description: "Reason given for the pause."
-        since:
-          type: "string"
-          format: "date-time"
-          description: "Start time of the pause."
-    ClusterSparesActivation:
-      type: "object"
-      properties:
-        spare:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID of the spare."
-        since:
-          type: "string"
-          format: "date-time"
-          description: "Activation time."
-        replacedNode:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node that the spare replaces, if any."
-    ClusterView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        declaration:
-          $ref: "#/components/schemas/ClusterDeclaration"
-          description: "Declaration, in the form that PUT accepts."
-        nodes:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/NodeView"
-          description: "Current state of each node."
-        primary:
-          $ref: "#/components/schemas/PrimaryView"
-          description: "Primary state. Absent unless the cluster has a primary."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    CommandResponse:
-      type: "object"
-      properties:
-        fencingToken:
-          $ref: "#/components/schemas/FencingToken"
-          description: "Fencing token of the command."
-        outcome:
-          type: "string"
-          enum:
-          - "IN_PROGRESS"
-          - "DONE"
-          - "FAILED"
-          - "SUPERSEDED"
-          description: "Command status."
-        detail:
-          type: "string"
-          description: "Human-readable result or error."
-        retainedDirectory:
-          type: "string"
-          description: "Location of the data directory that a rewind or clone replaced."
-        report:
-          $ref: "#/components/schemas/AgentReport"
-          description: "Node state after the command. Absent when nested in a report."
-    ConfirmRequest:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node that was restarted. Required if several are waiting; recommended so that a retry cannot confirm the next node."
-        step:
-          type: "string"
-          description: "ID of the waiting step, such as an approval of a DR plan. An alternative to `node`."
-    ConsistencyCheck:
-      type: "object"
-      properties:
-        name:
-          type: "string"
-          maxLength: 63
-          minLength: 0
-          pattern: "[a-z0-9]([a-z0-9-]*[a-z0-9])?"
-          description: "Name, unique within the cluster."
-        database:
-          type: "string"
-          maxLength: 63
-          minLength: 0
-          description: "Database in which the query runs."
-        sql:
-          type: "string"
-          maxLength: 2000
-          minLength: 0
-          pattern: "(?is)\\s*(select|with)\\b[^;]*"
-          description: "One SELECT, without a semicolon, that returns one row. Runs read-only with the privileges of `pg_read_all_data`."
-      required:
-      - "database"
-      - "name"
-      - "sql"
-    ConsistencyCheckResult:
-      type: "object"
-      properties:
-        name:
-          type: "string"
-          description: "Name of the consistency check."
-        outcome:
-          type: "string"
-          enum:
-          - "SAME"
-          - "DIFFERENT"
-          - "UNDECIDED"
-          - "FAILED"
-          description: "Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming."
-        standby:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Standby compared with the primary."
-        onPrimary:
-          type: "string"
-          description: "Last query result on the primary."
-        onStandby:
-          type: "string"
-          description: "Last query result on the standby."
-        detail:
-          type: "string"
-          description: "Reason that the check failed or was undecided."
-    Container:
-      type: "object"
-      properties:
-        image:
-          type: "string"
-          maxLength: 500
-          minLength: 0
-          pattern: "\\S*"
-          description: "Image reference with a tag or digest."
-        port:
-          type: "integer"
-          format: "int32"
-          maximum: 65535
-          minimum: 1
-          description: "Port on which the container listens."
-        cpu:
-          type: "string"
-          description: "CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none."
-        memory:
-          type: "string"
-          description: "Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit."
-      required:
-      - "image"
-      - "port"
-    CorsPolicy:
-      type: "object"
-      properties:
-        allowedOrigins:
-          type: "array"
-          items:
-            type: "string"
-            pattern: "\\*|[a-z][a-z0-9+.-]{0,31}://((\\*\\.)?[a-z0-9._-]{1,253}|\\[[0-9a-f:]{2,39}\\])(:[0-9]{1,5})?"
-          maxItems: 64
-          minItems: 1
-          description: "Origins such as `https://shop.example` or `https://*.shop.example`, or `*` for any."
-        allowedMethods:
-          type: "array"
-          items:
-            type: "string"
-            pattern: "\\*|[A-Z-]{1,32}"
-          maxItems: 64
-          minItems: 1
-          description: "Methods, or `*` for any. Defaults to GET, HEAD and POST."
-        allowedHeaders:
-          type: "array"
-          items:
-            type: "string"
-            pattern: "\\*|[A-Za-z0-9._-]{1,128}"
-          maxItems: 64
-          minItems: 0
-          description: "Request headers that scripts may set. Defaults to `*`."
-        exposedHeaders:
-          type: "array"
-          items:
-            type: "string"
-            pattern: "\\*|[A-Za-z0-9._-]{1,128}"
-          maxItems: 64
-          minItems: 0
-          description: "Additional response headers that scripts may read. Defaults to none."
-        allowCredentials:
-          type: "boolean"
-          description: "Whether requests may carry cookies. Defaults to false."
-        maxAge:
-          type: "string"
-          example: "500ms"
-          description: "How long browsers may cache a preflight response. Defaults to 30m."
-      required:
-      - "allowedOrigins"
-    DataLossExposure:
-      type: "object"
-      properties:
-        leaseRemaining:
-          type: "string"
-          example: "500ms"
-          description: "Remaining lease time. Absent if the node needs no lease."
-        lastKnownLsn:
-          type: "string"
-          example: "16/B374D848"
-          description: "Last known end of the cluster's WAL: the node's own if it was the primary, otherwise as last reported by its upstream. Absent if unknown."
-        divergedWal:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/DivergedWal"
-          description: "Recent ranges of diverged WAL, oldest first."
-        drift:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/Drift"
-          description: "Recent changes to the node that Holdfast did not make, oldest first. Covers only the time since the agent started."
-        conditions:
-          $ref: "#/components/schemas/NodeConditions"
-          description: "Conditions that affect failover and that health checks do not see."
-    DegradeRequest:
-      type: "object"
-      properties:
-        reason:
-          type: "string"
-          maxLength: 1000
-          minLength: 0
-          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
-          description: "Reason, recorded in the journal."
-      required:
-      - "reason"
-    DeploymentActionRequest:
-      type: "object"
-      properties:
-        reason:
-          type: "string"
-          description: "Reason, recorded in the journal."
-    DeploymentRequest:
-      type: "object"
-      properties:
-        application:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Application ID."
-        release:
-          $ref: "#/components/schemas/Release"
-          description: "Release to deploy. Set either this or `redeploy`."
-        redeploy:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "ID of an earlier deployment whose release is deployed again."
-        rollout:
-          $ref: "#/components/schemas/RolloutPlan"
-          description: "Rollout plan for this deployment only. Defaults to the application's plan."
-      required:
-      - "application"
-    DeploymentView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Deployment ID."
-        application:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Application ID."
-        release:
-          $ref: "#/components/schemas/Release"
-          description: "Release being deployed."
-        rollout:
-          $ref: "#/components/schemas/RolloutPlan"
-          description: "Rollout plan in effect."
-        state:
-          type: "string"
-          enum:
-          - "RUNNING"
-          - "PAUSED"
-          - "HALTED"
-          - "ROLLING_BACK"
-          - "SUCCEEDED"
-          - "FAILED"
-          - "ABORTED"
-          description: "Overall state. `HALTED` waits for an operator after a region failed; `ROLLING_BACK` is a rollback in progress."
-        regions:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/Rollout"
-          description: "Progress by region ID."
-        startedBy:
-          type: "string"
-          description: "User or service that started it."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        endedAt:
-          type: "string"
-          format: "date-time"
-          description: "End time. Absent until it has ended."
-        outcome:
-          type: "string"
-          description: "Explanation of the state. Absent while the deployment runs normally."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    DivergedWal:
-      type: "object"
-      properties:
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Epoch in which the diverged WAL was replaced."
-        extent:
-          $ref: "#/components/schemas/DivergedWalExtent"
-          description: "Range of the diverged WAL, if known."
-        retainedDirectory:
-          type: "string"
-          description: "Directory on the node that holds the old data while the agent retains it."
-        rejoinMethod:
-          type: "string"
-          description: "Whether the node was rewound or cloned, and why. Absent until the WAL has been replaced."
-    DivergedWalExtent:
-      type: "object"
-      properties:
-        from:
-          type: "string"
-          example: "16/B374D848"
-          description: "LSN at which the histories diverged."
-        end:
-          type: "string"
-          example: "16/B374D848"
-          description: "End LSN of the last complete record."
-        transactions:
-          type: "integer"
-          format: "int64"
-          description: "Number of commits in the range, acknowledged or not."
-    DnsCheck:
-      type: "object"
-      properties:
-        name:
-          type: "string"
-          maxLength: 253
-          minLength: 0
-          pattern: "[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?"
-          description: "Fully qualified name to query."
-        recordType:
-          type: "string"
-          enum:
-          - "A"
-          - "AAAA"
-          - "CNAME"
-          - "MX"
-          - "NS"
-          - "PTR"
-          - "SOA"
-          - "SRV"
-          - "TXT"
-          description: "Record type that the response must contain. Defaults to `A`."
-      required:
-      - "name"
-    DnsCheckPatch:
-      type: "object"
-      properties:
-        name:
-          type:
-          - "string"
-          - "null"
-          maxLength: 253
-          minLength: 0
-          pattern: "[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?"
-          description: "Fully qualified name to query."
-        recordType:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "A"
-          - "AAAA"
-          - "CNAME"
-          - "MX"
-          - "NS"
-          - "PTR"
-          - "SOA"
-          - "SRV"
-          - "TXT"
-          - null
-          description: "Record type that the response must contain. Defaults to `A`."
-    DrPlanDeclaration:
-      type: "object"
-      properties:
-        description:
-          type: "string"
-          description: "What the plan recovers from."
-        objectives:
-          $ref: "#/components/schemas/DrPlanDeclarationObjectives"
-          description: "Targets that drills are measured against."
-        steps:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/DrStep"
-          maxItems: 100
-          minItems: 0
-          description: "Steps of the recovery."
-        drills:
-          $ref: "#/components/schemas/DrillSettings"
-          description: "Limits and schedules of drills."
-      required:
-      - "objectives"
-      - "steps"
-    DrPlanDeclarationObjectives:
-      type: "object"
-      properties:
-        rto:
-          type: "string"
-          example: "500ms"
-          description: "Recovery time objective, which is how long the plan may take."
-        rpo:
-          type: "string"
-          example: "500ms"
-          description: "Recovery point objective, which is the period of acknowledged writes that may be lost."
-        backupAge:
-          type: "string"
-          example: "500ms"
-          description: "Age of the newest backup above which a restore step is at risk. Defaults to `48h`."
-      required:
-      - "rpo"
-      - "rto"
-    DrPlanReadiness:
-      type: "object"
-      properties:
-        status:
-          type: "string"
-          enum:
-          - "READY"
-          - "AT_RISK"
-          - "UNKNOWN"
-          - "NOT_READY"
-          description: "Worst status of the checks. `UNKNOWN` means that a query failed."
-        assessedAt:
-          type: "string"
-          format: "date-time"
-          description: "Time of the assessment."
-        checks:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/DrPlanReadinessCheck"
-          description: "Checks of the steps. Waits, approvals and HTTP calls have none."
-    DrPlanReadinessCheck:
-      type: "object"
-      properties:
-        step:
-          type: "string"
-          description: "Step ID."
-        type:
-          type: "string"
-          enum:
-          - "REFERENCES"
-          - "CAPACITY"
-          - "LAG"
-          - "BACKUP_AGE"
-          - "FAILOVER"
-          description: "What was checked."
-        status:
-          type: "string"
-          enum:
-          - "READY"
-          - "AT_RISK"
-          - "UNKNOWN"
-          - "NOT_READY"
-          description: "Result of the check."
-        detail:
-          type: "string"
-          description: "Evidence for the result."
-    DrPlanView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "lose-eu"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "DR plan ID."
-        declaration:
-          $ref: "#/components/schemas/DrPlanDeclaration"
-          description: "Declared plan, with masked secrets."
-        readiness:
-          type: "string"
-          enum:
-          - "READY"
-          - "AT_RISK"
-          - "UNKNOWN"
-          - "NOT_READY"
-          description: "Status at the last periodic assessment. Absent until this version has been assessed."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    DrStep:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Step ID, unique within the plan. Set exactly one of the fields from `switchover` to `approval` with it."
-        dependsOn:
-          type: "array"
-          items:
-            type: "string"
-            maxLength: 100
-            minLength: 0
-          description: "IDs of the steps that must succeed first. Defaults to the preceding step."
-        timeout:
-          type: "string"
-          example: "500ms"
-          description: "Limit for one attempt. The default depends on the kind of step."
-        retries:
-          type: "integer"
-          format: "int32"
-          maximum: 10
-          minimum: 0
-          description: "How often a failed attempt is repeated. Defaults to 0."
-        switchover:
-          $ref: "#/components/schemas/DrStepPromotion"
-          description: "Moves a healthy primary without data loss."
-        failover:
-          $ref: "#/components/schemas/DrStepPromotion"
-          description: "Replaces a primary regardless of its health."
-        evacuation:
-          $ref: "#/components/schemas/DrStepEvacuation"
-          description: "Evacuates a region, or waits for its evacuation in progress."
-        routingControl:
-          $ref: "#/components/schemas/DrStepRouting"
-          description: "Sets a routing control."
-        scale:
-          $ref: "#/components/schemas/DrStepScale"
-          description: "Scales an application in one region, and waits until that many nodes are healthy."
-        restore:
-          $ref: "#/components/schemas/DrStepRestore"
-          description: "Restores a cluster from a backup. Drills restore into a scratch instance instead."
-        http:
-          $ref: "#/components/schemas/DrStepHttpCall"
-          description: "Sends a POST request at least once, always with the same `Idempotency-Key`, and expects a 2xx status."
-        wait:
-          type: "string"
-          example: "500ms"
-          description: "Waits for this duration, at most `24h`."
-        approval:
-          $ref: "#/components/schemas/DrStepApproval"
-          description: "Waits until an operator confirms the step."
-      required:
-      - "id"
-    DrStepApproval:
-      type: "object"
-      properties:
-        message:
-          type: "string"
-          maxLength: 1000
-          minLength: 0
-          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
-          description: "What the operator should check or decide."
-      required:
-      - "message"
-    DrStepEvacuation:
-      type: "object"
-      properties:
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region to evacuate."
-        stages:
-          type: "array"
-          items:
-            type: "integer"
-            format: "int32"
-            maximum: 20
-            minimum: 1
-          description: "Cumulative percentage of traffic moved after each stage, ending at 100. Defaults to 10, 25, 50, 100."
-        hold:
-          type: "string"
-          example: "500ms"
-          description: "How long each stage must be healthy. Defaults to `1m`."
-        movePrimaries:
-          type: "boolean"
-          description: "Whether primaries are switched over to other regions. Defaults to `true`."
-      required:
-      - "region"
-    DrStepHttpCall:
-      type: "object"
-      properties:
-        url:
-          type: "string"
-          maxLength: 2048
-          minLength: 0
-          pattern: "https?://[\\x21-\\x7e]+"
-          description: "HTTP or HTTPS URL without user, password or query."
-        body:
-          type: "object"
-          additionalProperties: {}
-          description: "JSON object to send. Defaults to one with the fields `plan`, `step`, `operation` and `drill`."
-        authorization:
-          type: "string"
-          description: "Value of the `Authorization` header. Shown as `***`; send `***` to retain it."
-        skipInDrills:
-          type: "boolean"
-          description: "Whether live drills omit the call. Defaults to `false`."
-      required:
-      - "url"
-    DrStepPromotion:
-      type: "object"
-      properties:
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Active-passive cluster whose primary is replaced."
-        target:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node to promote. The step does nothing if it is already the primary. Defaults to the best standby."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region in which the primary must be. An alternative to `target`."
-        allowDataLoss:
-          type: "boolean"
-          description: "Whether a failover may lose acknowledged writes. Ignored in drills. Defaults to `false`."
-      required:
-      - "cluster"
-    DrStepRestore:
-      type: "object"
-      properties:
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster that receives the data."
-        source:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Declared cluster whose backups are read. Defaults to `cluster`."
-        target:
-          $ref: "#/components/schemas/RecoveryTarget"
-          description: "Point to restore to. Defaults to the end of the archive."
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node that restores the data and becomes the primary."
-        confirm:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Must repeat `cluster` if existing data is replaced."
-      required:
-      - "cluster"
-    DrStepRouting:
-      type: "object"
-      properties:
-        control:
-          type: "string"
-          example: "eu/shop"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
-          description: "Routing control of a region, or of a cluster in a region."
-        state:
-          type: "string"
-          enum:
-          - "ON"
-          - "OFF"
-          description: "State to set."
-        share:
-          type: "integer"
-          format: "int32"
-          description: "Percentage of its normal traffic that a region receives while it is on. Defaults to 100."
-      required:
-      - "control"
-      - "state"
-    DrStepScale:
-      type: "object"
-      properties:
-        application:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Application ID."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region in which the application is declared."
-        nodes:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Number of instances, or their minimum if the region is autoscaled."
-      required:
-      - "application"
-      - "nodes"
-      - "region"
-    Drift:
-      type: "object"
-      properties:
-        detectedAt:
-          type: "string"
-          format: "date-time"
-          description: "Time of the first detection, by the agent's clock. Unique within one run of the agent."
-        description:
-          type: "string"
-          description: "What was found, and what the agent did about it. Contains no secret."
-        weakensDurability:
-          type: "boolean"
-          description: "Whether the primary could acknowledge commits that the synchronous quorum did not have."
-        ongoing:
-          type: "boolean"
-          description: "Whether it was seen within the last 10 seconds."
-    DrillReport:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          format: "uuid"
-          description: "Drill ID, which is also the ID of its operation."
-        plan:
-          type: "string"
-          example: "lose-eu"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "DR plan ID."
-        planVersion:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Version of the plan that was drilled."
-        mode:
-          type: "string"
-          enum:
-          - "DRY_RUN"
-          - "SCRATCH"
-          - "LIVE"
-          description: "How much of the plan was carried out."
-        state:
-          type: "string"
-          enum:
-          - "RUNNING"
-          - "SUCCEEDED"
-          - "FAILED"
-          - "ABORTED"
-          - "CANCELLED"
-          description: "How the drill ended, regardless of the objectives. `ABORTED` means that a safety check stopped a live drill."
-        startedBy:
-          type: "string"
-          description: "User or schedule that started it."
-        reason:
-          type: "string"
-          description: "Reason that was given."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        endedAt:
-          type: "string"
-          format: "date-time"
-          description: "End time. Absent until it has ended."
-        outcome:
-          type: "string"
-          description: "Human-readable result."
-        rto:
-          $ref: "#/components/schemas/DrillReportMeasurement"
-          description: "Recovery time objective and its measurement."
-        rpo:
-          $ref: "#/components/schemas/DrillReportMeasurement"
-          description: "Recovery point objective and its measurement."
-        steps:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/DrillReportStep"
-          description: "Steps of the plan, and the safety checks and rollback of a live drill."
-        notes:
-          type: "array"
-          items:
-            type: "string"
-          description: "What a live drill has left changed."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    DrillReportMeasurement:
-      type: "object"
-      properties:
-        objective:
-          type: "string"
-          example: "500ms"
-          description: "Declared limit."
-        measured:
-          type: "string"
-          example: "500ms"
-          description: "Measured value; a lower bound if only a part was measured. Absent if nothing was."
-        verdict:
-          type: "string"
-          enum:
-          - "MET"
-          - "MISSED"
-          - "INCONCLUSIVE"
-          description: "Comparison with the objective. `MET` requires that every relevant step was measured."
-        detail:
-          type: "string"
-          description: "What was and was not measured."
-    DrillReportStep:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          description: "Step ID."
-        kind:
-          type: "string"
-          description: "Action, such as `switchover`, or `check` if the step was not carried out."
-        state:
-          type: "string"
-          enum:
-          - "PENDING"
-          - "RUNNING"
-          - "SUCCEEDED"
-          - "FAILED"
-          - "SKIPPED"
-          description: "State of the step."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start of its last attempt."
-        endedAt:
-          type: "string"
-          format: "date-time"
-          description: "End of its last attempt."
-        detail:
-          type: "string"
-          description: "Human-readable progress or result."
-    DrillRequest:
-      type: "object"
-      properties:
-        plan:
-          type: "string"
-          example: "lose-eu"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "DR plan ID."
-        mode:
-          type: "string"
-          enum:
-          - "DRY_RUN"
-          - "SCRATCH"
-          - "LIVE"
-          description: "`DRY_RUN` only checks the steps, `SCRATCH` also restores into scratch instances, and `LIVE` also carries out the other steps on the real system."
-        reason:
-          type: "string"
-          description: "Reason, recorded in the report and the journal."
-      required:
-      - "mode"
-      - "plan"
-    DrillSettings:
-      type: "object"
-      properties:
-        maxErrorPercent:
-          type: "integer"
-          format: "int32"
-          maximum: 99
-          minimum: 0
-          description: "Percentage of errors in a cluster's responses above which a live drill aborts. Defaults to 5."
-        hold:
-          type: "string"
-          example: "500ms"
-          description: "How long a live drill watches the recovered system before it undoes its changes. Defaults to `30s`."
-        schedules:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/DrillSettingsSchedule"
-          maxItems: 3
-          minItems: 0
-          description: "When drills start; at most one schedule per mode."
-    DrillSettingsSchedule:
-      type: "object"
-      properties:
-        mode:
-          type: "string"
-          enum:
-          - "DRY_RUN"
-          - "SCRATCH"
-          - "LIVE"
-          description: "Mode of the drills."
-        cron:
-          type: "string"
-          maxLength: 200
-          minLength: 0
-          description: "Cron expression, such as `0 6 * * *`."
-        timeZone:
-          type: "string"
-          maxLength: 64
-          minLength: 0
-          description: "IANA time zone of the expression. Defaults to `UTC`."
-      required:
-      - "cron"
-      - "mode"
-    Ejection:
-      type: "object"
-      properties:
-        consecutiveFailures:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
-        failurePercent:
-          type: "integer"
-          format: "int32"
-          maximum: 100
-          minimum: 0
-          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
-        slowAfter:
-          type: "string"
-          example: "500ms"
-          description: "Time to response headers above which a request counts toward `failurePercent`. Disabled by default."
-        baseEjectionTime:
-          type: "string"
-          example: "500ms"
-          description: "Duration of the first ejection, added again for each consecutive one. Defaults to `10s`."
-        maxEjectionTime:
-          type: "string"
-          example: "500ms"
-          description: "Maximum duration of an ejection. Defaults to `5m`."
-        maxEjectionPercent:
-          type: "integer"
-          format: "int32"
-          maximum: 100
-          minimum: 0
-          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
-    EjectionPatch:
-      type: "object"
-      properties:
-        consecutiveFailures:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
-        failurePercent:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 100
-          minimum: 0
-          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
-        slowAfter:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time to response headers above which a request counts toward `failurePercent`. Disabled by default."
-        baseEjectionTime:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Duration of the first ejection, added again for each consecutive one. Defaults to `10s`."
-        maxEjectionTime:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Maximum duration of an ejection. Defaults to `5m`."
-        maxEjectionPercent:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 100
-          minimum: 0
-          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
-    EvacuationImpact:
-      type: "object"
-      properties:
-        nodes:
-          type: "integer"
-          format: "int32"
-          description: "Number of nodes expected to serve in the region."
-        requestsPerSecond:
-          type: "number"
-          format: "double"
-          description: "Requests per second that would move to other regions."
-        share:
-          type: "integer"
-          format: "int32"
-          description: "The region's percentage of total traffic, if known."
-        utilization:
-          type: "integer"
-          format: "int32"
-          description: "Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`."
-        overloaded:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters that would exceed their capacity. Gateways reject the requests with the lowest priority first."
-        withoutRedundancy:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters that would have at most one serving node."
-        primaries:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters whose primary is in the region."
-    EvacuationPlan:
-      type: "object"
-      properties:
-        stages:
-          type: "array"
-          items:
-            type: "integer"
-            format: "int32"
-            maximum: 100
-            minimum: 1
-          maxItems: 20
-          minItems: 1
-          description: "Cumulative percentage of traffic moved at each stage, increasing to 100. Defaults to `[10, 25, 50, 100]`."
-        hold:
-          type: "string"
-          example: "500ms"
-          description: "Time that each stage must stay healthy. Defaults to `1m`."
-        maxUtilization:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 1
-          description: "Maximum utilization of the other regions, in percent. A stage that would exceed it waits. Defaults to `85`."
-        movePrimaries:
-          type: "boolean"
-          description: "Whether database primaries switch over to other regions. Defaults to `true`."
-        primaries:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          maxItems: 1000
-          minItems: 0
-          description: "Clusters whose primaries move first, in sequence. Defaults to all, sorted by ID."
-        stabilizationWindow:
-          type: "string"
-          example: "500ms"
-          description: "Time that a failed region must stay healthy before automatic failback. Defaults to `10m`."
-    EvacuationRequest:
-      type: "object"
-      properties:
-        plan:
-          $ref: "#/components/schemas/EvacuationPlan"
-          description: "Evacuation plan. Omitted fields take their defaults."
-        reason:
-          type: "string"
-          description: "Reason, recorded in the journal."
-    EvacuationView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Evacuation ID."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        cause:
-          type: "string"
-          enum:
-          - "MANUAL"
-          - "FAILURE"
-          description: "`MANUAL` if an operator started it, or `FAILURE` if the region failed. Only the latter fails back automatically."
-        phase:
-          type: "string"
-          enum:
-          - "DRAINING"
-          - "MOVING_PRIMARIES"
-          - "EVACUATED"
-          - "FAILING_BACK"
-          - "ENDED"
-          description: "Current phase. `DRAINING` moves traffic out, `EVACUATED` has moved all of it, and `FAILING_BACK` restores it."
-        moved:
-          type: "integer"
-          format: "int32"
-          description: "Percentage of the region's traffic that is routed elsewhere."
-        paused:
-          type: "boolean"
-          description: "Whether an operator has paused the evacuation."
-        status:
-          type: "string"
-          description: "Human-readable progress or result."
-        remainingPrimaries:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters whose primaries should have left the region, but have not."
-        since:
-          type: "string"
-          format: "date-time"
-          description: "Start time of the current phase or stage."
-        healthySince:
-          type: "string"
-          format: "date-time"
-          description: "Time since which the evacuated region, or the current stage, has been healthy."
-        impact:
-          $ref: "#/components/schemas/EvacuationImpact"
-          description: "Impact estimated at the start."
-        plan:
-          $ref: "#/components/schemas/EvacuationPlan"
-          description: "Plan in effect."
-        startedBy:
-          type: "string"
-          description: "User or service that started it."
-        reason:
-          type: "string"
-          description: "Reason, recorded in the journal."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        endedAt:
-          type: "string"
-          format: "date-time"
-          description: "End time. Absent until it has ended."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    ExecutionRequest:
-      type: "object"
-      properties:
-        reason:
-          type: "string"
-          description: "Reason, recorded in the journal. Required if the plan has a restore step or allows data loss."
-    ExplanationView:
-      type: "object"
-      properties:
-        primary:
-          $ref: "#/components/schemas/PrimaryView"
-          description: "Stored primary state. Absent before bootstrap."
-        phaseDescription:
-          type: "string"
-          description: "Guarantee that holds in the current phase."
-        verdict:
-          type: "string"
-          enum:
-          - "HEALTHY"
-          - "UNHEALTHY"
-          - "UNKNOWN"
-          description: "Observers' verdict on the primary."
-        next:
-          type: "array"
-          items:
-            type: "string"
-          description: "Transitions that would happen now, with reasons."
-        commands:
-          type: "array"
-          items:
-            type: "string"
-          description: "Commands that would be sent now."
-        blockedReason:
-          $ref: "#/components/schemas/Rejection"
-          description: "Reason that the primary is not being replaced despite a fault."
-        automaticFailoverBlockedReason:
-          $ref: "#/components/schemas/Rejection"
-          description: "Reason that automatic failover would not start if the primary failed now. Absent if it would."
-        unreachable:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Error for each unreachable agent, by node ID."
-        nodes:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/AgentReport"
-          description: "Report of each agent, by node ID."
-    FailoverHook:
-      type: "object"
-      properties:
-        name:
-          type: "string"
-          maxLength: 63
-          minLength: 0
-          pattern: "[a-z0-9]([a-z0-9-]*[a-z0-9])?"
-          description: "Name, unique within the cluster."
-        url:
-          type: "string"
-          maxLength: 2048
-          minLength: 0
-          pattern: "https?://[\\x21-\\x7e]+"
-          description: "HTTP or HTTPS URL that receives a POST. Must not contain credentials or a query."
-        when:
-          type: "string"
-          enum:
-          - "BEFORE"
-          - "AFTER"
-          description: "When the hook is called. A switchover waits for `BEFORE` hooks; a failover does not."
-        timeout:
-          type: "string"
-          example: "500ms"
-          description: "Total time allowed, including retries. Defaults to `2s` for `BEFORE`, `10s` for `AFTER`."
-        onFailure:
-          type: "string"
-          enum:
-          - "CONTINUE"
-          - "ABORT"
-          description: "`CONTINUE` records the failure. `ABORT` aborts a switchover, but never a failover. Defaults to `CONTINUE`."
-        authorization:
-          type: "string"
-          description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
-      required:
-      - "name"
-      - "url"
-      - "when"
-    FailoverPolicy:
-      type: "object"
-      properties:
-        durability:
-          type: "string"
-          enum:
-          - "QUORUM"
-          - "ASYNC"
-          - "FENCE"
-          description: "`QUORUM` uses synchronous replication. `ASYNC` can lose acknowledged writes. `FENCE` is for webhook clusters only. Defaults to `QUORUM`."
-        synchronousStandbys:
-          type: "integer"
-          format: "int32"
-          maximum: 50
-          minimum: 1
-          description: "Number of standbys that must flush each commit in `QUORUM` durability. Defaults to `1`."
-        onCrash:
-          type: "string"
-          enum:
-          - "RESTART"
-          - "FAIL_OVER"
-          description: "Action when the primary's server exits. `FAIL_OVER` falls back to a restart if too few standbys are ready. Defaults to `FAIL_OVER`."
-        maximumLagOnFailover:
-          type: "integer"
-          format: "int64"
-          minimum: 0
-          description: "Maximum WAL lag for an automatic failover in `ASYNC` durability, in bytes. Defaults to `1048576`."
-        timing:
-          $ref: "#/components/schemas/FailoverPolicyTiming"
-          description: "Timeouts of the failover phases."
-        flapping:
-          $ref: "#/components/schemas/FailoverPolicyFlapping"
-          description: "Limit on repeated automatic failovers."
-        hooks:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/FailoverHook"
-          maxItems: 10
-          minItems: 0
-          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
-        verification:
-          $ref: "#/components/schemas/FailoverPolicyVerification"
-          description: "Consistency checks run after promotion. Defaults to none."
-        onStandbyLoss:
-          type: "string"
-          enum:
-          - "WAIT"
-          - "DEGRADE"
-          description: "What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a standby has caught up. Defaults to `WAIT`."
-        failureDomain:
-          type: "string"
-          enum:
-          - "NODE"
-          - "ZONE"
-          - "REGION"
-          description: "Largest unit whose loss the cluster must survive. With `ZONE` or `REGION`, which require `QUORUM` durability, synchronous standbys are chosen outside that of the primary while one is connected. Defaults to `NODE`."
-    FailoverPolicyFlapping:
-      type: "object"
-      properties:
-        limit:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 1
-          description: "Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`."
-        window:
-          type: "string"
-          example: "500ms"
-          description: "Period over which failovers are counted. Defaults to `1h`."
-    FailoverPolicyFlappingPatch:
-      type: "object"
-      properties:
-        limit:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 1000
-          minimum: 1
-          description: "Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`."
-        window:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Period over which failovers are counted. Defaults to `1h`."
-    FailoverPolicyPatch:
-      type: "object"
-      properties:
-        durability:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "QUORUM"
-          - "ASYNC"
-          - "FENCE"
-          - null
-          description: "`QUORUM` uses synchronous replication. `ASYNC` can lose acknowledged writes. `FENCE` is for webhook clusters only. Defaults to `QUORUM`."
-        synchronousStandbys:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 50
-          minimum: 1
-          description: "Number of standbys that must flush each commit in `QUORUM` durability. Defaults to `1`."
-        onCrash:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "RESTART"
-          - "FAIL_OVER"
-          - null
-          description: "Action when the primary's server exits. `FAIL_OVER` falls back to a restart if too few standbys are ready. Defaults to `FAIL_OVER`."
-        maximumLagOnFailover:
-          type:
-          - "integer"
-          - "null"
-          format: "int64"
-          minimum: 0
-          description: "Maximum WAL lag for an automatic failover in `ASYNC` durability, in bytes. Defaults to `1048576`."
-        timing:
-          description: "Timeouts of the failover phases."
-          oneOf:
-          - $ref: "#/components/schemas/FailoverPolicyTimingPatch"
-          - type: "null"
-        flapping:
-          description: "Limit on repeated automatic failovers."
-          oneOf:
-          - $ref: "#/components/schemas/FailoverPolicyFlappingPatch"
-          - type: "null"
-        hooks:
-          type:
-          - "array"
-          - "null"
-          items:
-            $ref: "#/components/schemas/FailoverHook"
-          maxItems: 10
-          minItems: 0
-          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
-        verification:
-          description: "Consistency checks run after promotion. Defaults to none."
-          oneOf:
-          - $ref: "#/components/schemas/FailoverPolicyVerificationPatch"
-          - type: "null"
-        onStandbyLoss:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "WAIT"
-          - "DEGRADE"
-          - null
-          description: "What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a standby has caught up. Defaults to `WAIT`."
-        failureDomain:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "NODE"
-          - "ZONE"
-          - "REGION"
-          - null
-          description: "Largest unit whose loss the cluster must survive. With `ZONE` or `REGION`, which require `QUORUM` durability, synchronous standbys are chosen outside that of the primary while one is connected. Defaults to `NODE`."
-    FailoverPolicyTiming:
-      type: "object"
-      properties:
-        freshness:
-          type: "string"
-          example: "500ms"
-          description: "Maximum age of a usable agent report. Defaults to `1s`."
-        fence:
-          type: "string"
-          example: "500ms"
-          description: "Time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to `10s`."
-        promote:
-          type: "string"
-          example: "500ms"
-          description: "Time allowed for the candidate to accept writes. Defaults to `10s`."
-        verify:
-          type: "string"
-          example: "500ms"
-          description: "Time allowed to write and read back a test row. Defaults to `10s`."
-        recover:
-          type: "string"
-          example: "500ms"
-          description: "Time that the failover waits for the remaining nodes to rejoin. Defaults to `5m`."
-        lease:
-          type: "string"
-          example: "500ms"
-          description: "Time that an `ASYNC` primary may accept writes without contact with a controller. Defaults to `10s`."
-        leaseMargin:
-          type: "string"
-          example: "500ms"
-          description: "Extra wait after the lease expires, to allow for clock drift. Defaults to `1s`."
-        start:
-          type: "string"
-          example: "500ms"
-          description: "Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`."
-    FailoverPolicyTimingPatch:
-      type: "object"
-      properties:
-        freshness:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Maximum age of a usable agent report. Defaults to `1s`."
-        fence:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to `10s`."
-        promote:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time allowed for the candidate to accept writes. Defaults to `10s`."
-        verify:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time allowed to write and read back a test row. Defaults to `10s`."
-        recover:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time that the failover waits for the remaining nodes to rejoin. Defaults to `5m`."
-        lease:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time that an `ASYNC` primary may accept writes without contact with a controller. Defaults to `10s`."
-        leaseMargin:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Extra wait after the lease expires, to allow for clock drift. Defaults to `1s`."
-        start:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`."
-    FailoverPolicyVerification:
-      type: "object"
-      properties:
-        checks:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/ConsistencyCheck"
-          maxItems: 20
-          minItems: 0
-          description: "Queries that must return the same result on the new primary and a standby. Defaults to none."
-        timeout:
-          type: "string"
-          example: "500ms"
-          description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
-    FailoverPolicyVerificationPatch:
-      type: "object"
-      properties:
-        checks:
-          type:
-          - "array"
-          - "null"
-          items:
-            $ref: "#/components/schemas/ConsistencyCheck"
-          maxItems: 20
-          minItems: 0
-          description: "Queries that must return the same result on the new primary and a standby. Defaults to none."
-        timeout:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
-    FailoverReadiness:
-      type: "object"
-      properties:
-        status:
-          type: "string"
-          enum:
-          - "READY"
-          - "AT_RISK"
-          - "NOT_READY"
-          description: "`READY` if an automatic failover would restore writes, `AT_RISK` if it would but there are warnings, otherwise `NOT_READY`."
-        dataLoss:
-          type: "string"
-          enum:
-          - "NONE"
-          - "POSSIBLE"
-          - "UNKNOWN"
-          description: "Acknowledged writes that the loss of the primary would cost. `POSSIBLE` applies to `ASYNC` durability."
-        candidate:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Standby that would most likely be promoted. Absent if there is none."
-        summary:
-          type: "string"
-          description: "Human-readable result."
-        conditions:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/FailoverReadinessCondition"
-          description: "Blocking conditions, followed by warnings."
-        failureDomains:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/SiteLoss"
-          description: "Effect of losing each region and zone that has a node of the cluster, an observer or a store node."
-    FailoverReadinessCondition:
-      type: "object"
-      properties:
-        type:
-          type: "string"
-          enum:
-          - "STALE_RECORD"
-          - "RESTORE_IN_PROGRESS"
-          - "FAILOVER_IN_PROGRESS"
-          - "PAUSED"
-          - "NO_OBSERVER_QUORUM"
-          - "BACKOFF"
-          - "FLAPPING"
-          - "TOO_FEW_STANDBYS"
-          - "NO_CANDIDATE"
-          - "LAG_ABOVE_MAXIMUM"
-          - "NO_STANDBY_AFTER_FAILOVER"
-          - "STANDBY_MISCONFIGURED"
-          - "PRIMARY_MISCONFIGURED"
-          - "CONNECTIONS_EXHAUSTED"
-          - "AUDIT_FAILED"
-          - "AHEAD_OF_PRIMARY"
-          - "SUBSCRIPTIONS_AT_RISK"
-          - "PRIMARY_UNAVAILABLE"
-          - "PARAMETERS_REJECTED"
-          - "DRIFT"
-          - "COMMAND_FAILING"
-          - "TASK_FAILING"
-          - "DURABILITY_WEAKENED"
-          - "FAILURE_DOMAIN_DEGRADED"
-          - "FAILURE_DOMAIN_AT_RISK"
-          - "STORAGE_STALLED"
-          - "STANDBY_UNAVAILABLE"
-          - "REJOIN_FAILING"
-          - "STANDBY_DELAYED"
-          - "REPLAY_BACKLOG"
-          - "DATA_MISSING"
-          - "REPLICATION_SLOT"
-          - "FAILOVER_SLOTS_MISSING"
-          - "PHYSICAL_SLOTS_LOST"
-          - "LOGICAL_SLOTS_LOST"
-          description: "Kind of condition."
-        blocking:
-          type: "boolean"
-          description: "Whether the condition makes the status `NOT_READY`."
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Affected node. Absent if the condition concerns the whole cluster."
-        reason:
-          type: "string"
-          description: "Human-readable observation."
-        remedy:
-          type: "string"
-          description: "What an operator can do about it."
-    FailoverReport:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          description: "Failover ID, formed from the cluster ID and the starting epoch, such as `db-failover-2`."
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        state:
-          type: "string"
-          enum:
-          - "RUNNING"
-          - "BLOCKED"
-          - "COMPLETED"
-          - "CONSISTENCY_CHECK_FAILED"
-          - "INTERRUPTED"
-          - "CANCELLED"
-          - "ABORTED"
-          description: "Current state. `CONSISTENCY_CHECK_FAILED` means that the failover completed, but a check differed or failed."
-        kind:
-          type: "string"
-          description: "One of `AUTOMATIC_FAILOVER`, `MANUAL_FAILOVER`, `SWITCHOVER` and `SPARE_ACTIVATION`."
-        operation:
-          type: "string"
-          description: "Human-readable kind and cause."
-        startedBy:
-          type: "string"
-          description: "User or service that started it."
-        allowDataLoss:
-          type: "string"
-          description: "Operator's reason for allowing data loss, whether or not any occurred. Absent unless allowed."
-        formerPrimary:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Previous primary, or the node that a spare replaces."
-        primary:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "New primary or activated spare, once there is one."
-        attempts:
-          type: "integer"
-          format: "int32"
-          description: "Number of candidate selections. More than 1 if a promotion failed."
-        suspectedAt:
-          type: "string"
-          format: "date-time"
-          description: "Time at which the failure was detected. Absent for manual requests."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        endedAt:
-          type: "string"
-          format: "date-time"
-          description: "End time. Absent until it has ended."
-        dataLossSummary:
-          type: "string"
-          description: "Human-readable data loss, or its upper bound until the former primary rejoins."
-        dataLoss:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/FailoverReportDataLoss"
-          description: "Measured data loss for each former primary. Empty if no loss was possible."
-        rejoined:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/FailoverReportRejoinedNode"
-          description: "Replaced nodes that have rejoined, oldest first."
-        verification:
-          $ref: "#/components/schemas/FailoverReportVerification"
-          description: "Results of the checks after promotion."
-        phases:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/FailoverReportPhase"
-          description: "Phases in chronological order."
-        outage:
-          type: "string"
-          example: "500ms"
-          description: "Time from when the primary was last known to accept writes, or from the operator's request, to the first verified write on the new primary. Absent until then, and for a spare activation."
-        revisions:
-          type: "array"
-          items:
-            type: "integer"
-            format: "int64"
-          description: "Revisions of the related journal events."
-    FailoverReportDataLoss:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Former primary."
-        bytes:
-          type: "integer"
-          format: "int64"
-          description: "WAL missing from the new primary, in bytes. Absent if unknown."
-        transactions:
-          type: "integer"
-          format: "int64"
-          description: "Number of commits in that WAL, acknowledged or not. Absent if unknown."
-        retainedDirectory:
-          type: "string"
-          description: "Directory on the node that holds the old data while the agent retains it."
-        foundAt:
-          type: "string"
-          format: "date-time"
-          description: "Time of the measurement."
-        message:
-          type: "string"
-          description: "Human-readable summary."
-        revision:
-          type: "integer"
-          format: "int64"
-          description: "Revision of the journal event."
-    FailoverReportPhase:
-      type: "object"
-      properties:
-        name:
-          type: "string"
-          description: "One of `detect`, `fence`, `promote`, `route`, `verify` and `recover`."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        duration:
-          type: "string"
-          example: "500ms"
-          description: "Time from the first event of this phase to that of the next. Absent while the phase is in progress."
-    FailoverReportRejoinedNode:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID."
-        rejoinMethod:
-          type: "string"
-          description: "Whether the node resumed streaming, was rewound or was cloned."
-        bytes:
-          type: "integer"
-          format: "int64"
-          description: "WAL that the new primary lacks, in bytes. Absent if it could not be read."
-        transactions:
-          type: "integer"
-          format: "int64"
-          description: "Number of commits in the diverged WAL. In a lossless failover, none of them was acknowledged."
-        retainedDirectory:
-          type: "string"
-          description: "Directory on the node that holds the old data while the agent retains it."
-        at:
-          type: "string"
-          format: "date-time"
-          description: "Time at which the node rejoined."
-    FailoverReportVerification:
-      type: "object"
-      properties:
-        write:
-          type: "string"
-          enum:
-          - "VERIFIED"
-          - "FAILED"
-          description: "Result of the test write through the new primary."
-        checkedAt:
-          type: "string"
-          format: "date-time"
-          description: "Time of the cluster-wide check, which runs once every reachable node follows the new primary or a check has failed. Absent until then."
-        members:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/MemberState"
-          description: "State of each node at that time."
-        checks:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/ConsistencyCheckResult"
-          description: "Results of the declared consistency checks."
-    FailoverRequest:
-      type: "object"
-      properties:
-        target:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node to promote. Defaults to the best standby."
-        allowDataLoss:
-          type: "boolean"
-          description: "Promotes even if acknowledged writes may be lost. Requires the `admin` scope and a reason. Defaults to `false`."
-        reason:
-          type: "string"
-          description: "Reason, recorded in the journal."
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
-    Fault:
-      type: "object"
-      properties:
-        delay:
-          type: "string"
-          example: "500ms"
-          description: "Delay added to each affected request."
-        abort:
-          type: "integer"
-          format: "int32"
-          description: "HTTP status returned instead of forwarding the request."
-        percent:
-          type: "integer"
-          format: "int32"
-          description: "Percentage of requests affected."
-        from:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        until:
-          type: "string"
-          format: "date-time"
-          description: "Expiry time."
-        by:
-          type: "string"
-          description: "User who injected the fault."
-    FaultRequest:
-      type: "object"
-      properties:
-        delay:
-          type: "string"
-          example: "500ms"
-          description: "Delay added to each affected request, up to `1m`. Set `delay`, `abort` or both."
-        abort:
-          type: "integer"
-          format: "int32"
-          description: "HTTP status from 400 to 599, returned instead of forwarding the request."
-        percent:
-          type: "integer"
-          format: "int32"
-          maximum: 100
-          minimum: 1
-          description: "Percentage of requests affected. Defaults to `100`."
-        for:
-          type: "string"
-          example: "500ms"
-          description: "Duration of the fault, from `1s` to `24h`. Required."
-    FencingToken:
-      type: "object"
-      properties:
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Counter that increases whenever the primary may change."
-        step:
-          type: "integer"
-          format: "int64"
-          description: "Counter that increases with each change of the primary state, across epochs."
-    FieldError:
-      type: "object"
-      properties:
-        field:
-          type: "string"
-          description: "Field path such as `nodes[2].address`, or the name of a parameter or header."
-        message:
-          type: "string"
-          description: "Rule that the value violates."
-    FixedResponse:
-      type: "object"
-      properties:
-        status:
-          type: "integer"
-          format: "int32"
-          maximum: 599
-          minimum: 200
-          description: "HTTP status. Defaults to 503."
-        contentType:
-          type: "string"
-          maxLength: 255
-          minLength: 0
-          description: "Media type of the body. Defaults to `text/html;charset=UTF-8`."
-        body:
-          type: "string"
-          maxLength: 65536
-          minLength: 0
-          description: "Text that is sent in UTF-8. Defaults to none."
-    FlapDamping:
-      type: "object"
-      properties:
-        limit:
-          type: "integer"
-          format: "int32"
-          maximum: 100
-          minimum: 2
-          description: "Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`."
-        window:
-          type: "string"
-          example: "500ms"
-          description: "Period over which transitions are counted. Defaults to `10m`."
-        recoveryPeriod:
-          type: "string"
-          example: "500ms"
-          description: "Time for which a damped node must pass every check. Defaults to `5m`."
-    FlapDampingPatch:
-      type: "object"
-      properties:
-        limit:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 100
-          minimum: 2
-          description: "Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`."
-        window:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Period over which transitions are counted. Defaults to `10m`."
-        recoveryPeriod:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time for which a damped node must pass every check. Defaults to `5m`."
-    GatewayClusterView:
-      type: "object"
-      properties:
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        outstanding:
-          type: "integer"
-          format: "int32"
-          description: "Number of in-flight requests, including those whose response body is being sent."
-        limit:
-          type: "integer"
-          format: "int32"
-          description: "Current limit on in-flight requests. Absent if unlimited."
-        overloaded:
-          type: "boolean"
-          description: "Whether the adaptive concurrency limit is in effect."
-        panic:
-          type: "boolean"
-          description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."
-    GatewayNodeView:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID."
-        tableRevision:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of this gateway's routing table."
-        inTable:
-          type: "boolean"
-          description: "Whether the routing table contains the node."
-        takesTraffic:
-          type: "boolean"
-          description: "Whether the routing table allows new requests to the node."
-        outstanding:
-          type: "integer"
-          format: "int32"
-          description: "Number of in-flight requests, including those whose response body is being sent."
-        connections:
-          type: "integer"
-          format: "int32"
-          description: "Number of open connections through TCP listeners."
-        ejectedUntil:
-          type: "string"
-          format: "date-time"
-          description: "End of the node's ejection by this gateway. Absent unless ejected."
-    GatewayTrafficView:
-      type: "object"
-      properties:
-        global:
-          type: "boolean"
-          description: "Whether this gateway routes to regional gateways, which count the same requests again."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region of this gateway, if configured."
-        forwarded:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/GatewayTrafficViewForwarded"
-          description: "Request counters by cluster and region since the gateway started."
-        unforwarded:
-          type: "object"
-          additionalProperties:
-            type: "integer"
-            format: "int64"
-          description: "Requests that reached no node since the gateway started, by cluster. None was available or had capacity."
-        distances:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/GatewayTrafficViewDistance"
-          description: "Connection measurements by region."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time of the gateway. Counters are comparable only between responses with the same value."
-    GatewayTrafficViewDistance:
-      type: "object"
-      properties:
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        latency:
-          type: "string"
-          example: "500ms"
-          description: "Time to connect. Absent without a recent connection."
-        lossPercent:
-          type: "number"
-          format: "double"
-          description: "Percentage of connection attempts that failed."
-    GatewayTrafficViewForwarded:
-      type: "object"
-      properties:
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Destination region."
-        responses:
-          type: "integer"
-          format: "int64"
-          description: "Cumulative number of completed attempts, including those without a response."
-        errors:
-          type: "integer"
-          format: "int64"
-          description: "Cumulative number of attempts with a 5xx status or no response."
-        totalLatency:
-          type: "string"
-          example: "500ms"
-          description: "Cumulative response time of all attempts."
-    GcsBucket:
-      type: "object"
-      properties:
-        bucket:
-          type: "string"
-          pattern: "[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]"
-          description: "Name of an existing bucket."
-        path:
-          type: "string"
-          maxLength: 500
-          minLength: 0
-          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
-          description: "Prefix of all objects. Defaults to `/holdfast`."
-        serviceAccountKey:
-          type: "string"
-          description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
-      required:
-      - "bucket"
-    GcsBucketPatch:
-      type: "object"
-      properties:
-        bucket:
-          type:
-          - "string"
-          - "null"
-          pattern: "[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]"
-          description: "Name of an existing bucket."
-        path:
-          type:
-          - "string"
-          - "null"
-          maxLength: 500
-          minLength: 0
-          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
-          description: "Prefix of all objects. Defaults to `/holdfast`."
-        serviceAccountKey:
-          type:
-          - "string"
-          - "null"
-          description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
-    GrpcCheck:
-      type: "object"
-      properties:
-        service:
-          type: "string"
-          maxLength: 500
-          minLength: 0
-          pattern: "[\\x21-\\x7e]*"
-          description: "Service name to check. Defaults to empty, which checks the whole server."
-        tls:
-          type: "boolean"
-          description: "Whether to connect with TLS. Defaults to `false`."
-    GrpcCheckPatch:
-      type: "object"
-      properties:
-        service:
-          type:
-          - "string"
-          - "null"
-          maxLength: 500
-          minLength: 0
-          pattern: "[\\x21-\\x7e]*"
-          description: "Service name to check. Defaults to empty, which checks the whole server."
-        tls:
-          type:
-          - "boolean"
-          - "null"
-          description: "Whether to connect with TLS. Defaults to `false`."
-    HashKey:
-      type: "object"
-      properties:
-        header:
-          type: "string"
-          description: "Name of the header to hash. Requests without it use the client address."
-        cookie:
-          type: "string"
-          description: "Name of the cookie to hash. Requests without it use the client address."
-    HashKeyPatch:
-      type: "object"
-      properties:
-        header:
-          type:
-          - "string"
-          - "null"
-          description: "Name of the header to hash. Requests without it use the client address."
-        cookie:
-          type:
-          - "string"
-          - "null"
-          description: "Name of the cookie to hash. Requests without it use the client address."
-    HealthCheck:
-      type: "object"
-      properties:
-        type:
-          type: "string"
-          enum:
-          - "HTTP"
-          - "HTTPS"
-          - "TCP"
-          - "TLS"
-          - "POSTGRESQL"
-          - "GRPC"
-          - "REDIS"
-          - "DNS"
-          - "HEARTBEAT"
-          description: "Check protocol. Defaults to `HTTP`, or `POSTGRESQL` in a PostgreSQL cluster that omits the whole check."
-        path:
-          type: "string"
-          maxLength: 2048
-          minLength: 0
-          pattern: "/[\\x21-\\x7e]*"
-          description: "Request path of HTTP and HTTPS checks. Defaults to `/`."
-        expectedStatus:
-          type: "string"
-          maxLength: 200
-          minLength: 0
-          pattern: "[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*"
-          description: "Successful status codes and ranges, such as `200,301-302`. Defaults to `200-299`."
-        port:
-          type: "integer"
-          format: "int32"
-          description: "Port to check. Defaults to the node's port."
-        tlsVerify:
-          type: "boolean"
-          description: "Whether checks over TLS verify the certificate. Defaults to `true`."
-        interval:
-          type: "string"
-          example: "500ms"
-          description: "Time between checks of a healthy node, at least `50ms`. Defaults to `1s`."
-        fastInterval:
-          type: "string"
-          example: "500ms"
-          description: "Time between checks after a failure, at most `interval`. Defaults to `interval`, or `250ms` for `POSTGRESQL` where `interval` and `timeout` allow."
-        timeout:
-          type: "string"
-          example: "500ms"
-          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
-        rise:
-          type: "integer"
-          format: "int32"
-          maximum: 100
-          minimum: 1
-          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. At startup, one success is sufficient. Defaults to `2`."
-        fall:
-          type: "integer"
-          format: "int32"
-          maximum: 100
-          minimum: 1
-          description: "Number of consecutive failures for an opinion to become `DOWN`. Defaults to `3`."
-        jitter:
-          type: "number"
-          format: "double"
-          maximum: 0.5
-          minimum: 0.0
-          description: "Fraction of the interval by which a check may run early. Defaults to `0.1`."
-        degradedAfter:
-          type: "string"
-          example: "500ms"
-          description: "Response time above which a successful check is degraded. Disabled by default."
-        authorization:
-          type: "string"
-          description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
-        http:
-          $ref: "#/components/schemas/HttpCheck"
-          description: "Options for `HTTP` and `HTTPS` checks."
-        tcp:
-          $ref: "#/components/schemas/TcpCheck"
-          description: "Options for `TCP` and `TLS` checks."
-        certificate:
-          $ref: "#/components/schemas/CertificateCheck"
-          description: "Certificate expiry thresholds for checks over TLS."
-        grpc:
-          $ref: "#/components/schemas/GrpcCheck"
-          description: "Options for `GRPC` checks."
-        redis:
-          $ref: "#/components/schemas/RedisCheck"
-          description: "Options for `REDIS` checks."
-        dns:
-          $ref: "#/components/schemas/DnsCheck"
-          description: "Query of `DNS` checks. Required for that type."
-        heartbeat:
-          $ref: "#/components/schemas/HeartbeatCheck"
-          description: "Options for `HEARTBEAT` checks."
-        flapDamping:
-          $ref: "#/components/schemas/FlapDamping"
-          description: "Delays the recovery of a node that fails repeatedly. Disabled by default."
-        dependsOn:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          maxItems: 20
-          minItems: 0
-          description: "Clusters that the nodes depend on. While one is down, only refused connections count as failed checks. Defaults to none."
-        serverName:
-          type: "string"
-          description: "Name used for SNI, certificate verification and the `Host` header over TLS. Defaults to the node's host, with `tls.serverName` for the handshake if set."
-        postgresql:
-          $ref: "#/components/schemas/PostgresCheck"
-          description: "SQL options for `POSTGRESQL` checks. Defaults to none, which requires no credentials."
-        regions:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/RegionalCheck"
-          description: "Overrides by region ID. Defaults to none."
-    HealthCheckPatch:
-      type: "object"
-      properties:
-        type:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "HTTP"
-          - "HTTPS"
-          - "TCP"
-          - "TLS"
-          - "POSTGRESQL"
-          - "GRPC"
-          - "REDIS"
-          - "DNS"
-          - "HEARTBEAT"
-          - null
-          description: "Check protocol. Defaults to `HTTP`, or `POSTGRESQL` in a PostgreSQL cluster that omits the whole check."
-        path:
-          type:
-          - "string"
-          - "null"
-          maxLength: 2048
-          minLength: 0
-          pattern: "/[\\x21-\\x7e]*"
-          description: "Request path of HTTP and HTTPS checks. Defaults to `/`."
-        expectedStatus:
-          type:
-          - "string"
-          - "null"
-          maxLength: 200
-          minLength: 0
-          pattern: "[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*"
-          description: "Successful status codes and ranges, such as `200,301-302`. Defaults to `200-299`."
-        port:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          description: "Port to check. Defaults to the node's port."
-        tlsVerify:
-          type:
-          - "boolean"
-          - "null"
-          description: "Whether checks over TLS verify the certificate. Defaults to `true`."
-        interval:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time between checks of a healthy node, at least `50ms`. Defaults to `1s`."
-        fastInterval:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time between checks after a failure, at most `interval`. Defaults to `interval`, or `250ms` for `POSTGRESQL` where `interval` and `timeout` allow."
-        timeout:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
-        rise:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 100
-          minimum: 1
-          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. At startup, one success is sufficient. Defaults to `2`."
-        fall:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 100
-          minimum: 1
-          description: "Number of consecutive failures for an opinion to become `DOWN`. Defaults to `3`."
-        jitter:
-          type:
-          - "number"
-          - "null"
-          format: "double"
-          maximum: 0.5
-          minimum: 0.0
-          description: "Fraction of the interval by which a check may run early. Defaults to `0.1`."
-        degradedAfter:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Response time above which a successful check is degraded. Disabled by default."
-        authorization:
-          type:
-          - "string"
-          - "null"
-          description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
-        http:
-          description: "Options for `HTTP` and `HTTPS` checks."
-          oneOf:
-          - $ref: "#/components/schemas/HttpCheckPatch"
-          - type: "null"
-        tcp:
-          description: "Options for `TCP` and `TLS` checks."
-          oneOf:
-          - $ref: "#/components/schemas/TcpCheckPatch"
-          - type: "null"
-        certificate:
-          description: "Certificate expiry thresholds for checks over TLS."
-          oneOf:
-          - $ref: "#/components/schemas/CertificateCheckPatch"
-          - type: "null"
-        grpc:
-          description: "Options for `GRPC` checks."
-          oneOf:
-          - $ref: "#/components/schemas/GrpcCheckPatch"
-          - type: "null"
-        redis:
-          description: "Options for `REDIS` checks."
-          oneOf:
-          - $ref: "#/components/schemas/RedisCheckPatch"
-          - type: "null"
-        dns:
-          description: "Query of `DNS` checks. Required for that type."
-          oneOf:
-          - $ref: "#/components/schemas/DnsCheckPatch"
-          - type: "null"
-        heartbeat:
-          description: "Options for `HEARTBEAT` checks."
-          oneOf:
-          - $ref: "#/components/schemas/HeartbeatCheckPatch"
-          - type: "null"
-        flapDamping:
-          description: "Delays the recovery of a node that fails repeatedly. Disabled by default."
-          oneOf:
-          - $ref: "#/components/schemas/FlapDampingPatch"
-          - type: "null"
-        dependsOn:
-          type:
-          - "array"
-          - "null"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          maxItems: 20
-          minItems: 0
-          description: "Clusters that the nodes depend on. While one is down, only refused connections count as failed checks. Defaults to none."
-        serverName:
-          type:
-          - "string"
-          - "null"
-          description: "Name used for SNI, certificate verification and the `Host` header over TLS. Defaults to the node's host, with `tls.serverName` for the handshake if set."
-        postgresql:
-          description: "SQL options for `POSTGRESQL` checks. Defaults to none, which requires no credentials."
-          oneOf:
-          - $ref: "#/components/schemas/PostgresCheckPatch"
-          - type: "null"
-        regions:
-          type:
-          - "object"
-          - "null"
-          additionalProperties:
-            oneOf:
-            - $ref: "#/components/schemas/RegionalCheckPatch"
-            - type: "null"
-          description: "Overrides by region ID. Defaults to none."
-    HeartbeatCheck:
-      type: "object"
-      properties:
-        ttl:
-          type: "string"
-          example: "500ms"
-          description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
-    HeartbeatCheckPatch:
-      type: "object"
-      properties:
-        ttl:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
-    HookRun:
-      type: "object"
-      properties:
-        failover:
-          type: "string"
-          description: "Failover ID, made of the cluster and the epoch in which the failover started."
-        hook:
-          type: "string"
-          description: "Hook name."
-        when:
-          type: "string"
-          enum:
-          - "BEFORE"
-          - "AFTER"
-          description: "Whether the hook runs before or after the failover."
-        outcome:
-          type: "string"
-          enum:
-          - "STARTED"
-          - "COMPLETED"
-          - "CANCELLED"
-          - "ABORTED"
-          description: "Failover status reported to the hook."
-        kind:
-          type: "string"
-          enum:
-          - "AUTOMATIC_FAILOVER"
-          - "MANUAL_FAILOVER"
-          - "SWITCHOVER"
-          - "SPARE_ACTIVATION"
-          description: "Kind of role change."
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Epoch in which the hook became due."
-        phase:
-          type: "string"
-          enum:
-          - "STEADY"
-          - "SUSPECTED"
-          - "FENCING"
-          - "PROMOTING"
-          - "REPOINTING"
-          - "VERIFYING"
-          - "RECOVERING"
-          - "BLOCKED"
-          description: "Failover phase reported to the hook."
-        from:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Previous primary, or the node that a spare replaces."
-        to:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "New primary, requested candidate or activated spare."
-        reason:
-          type: "string"
-          description: "Cause of the failover."
-        rejectionReason:
-          type: "string"
-          description: "Reason that the hook rejected the switchover, if it did."
-    HostDeclaration:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Host ID. Optional; must match the path."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        zone:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Zone ID within the region."
-        agent:
-          type: "string"
-          example: "10.0.0.7:8080"
-          description: "Address of the host's agent, as `host:port`."
-        address:
-          type: "string"
-          description: "Host name or IP address of the instances. Defaults to the agent's host."
-        firstPort:
-          type: "integer"
-          format: "int32"
-          maximum: 65535
-          minimum: 1
-          description: "First of `capacity` consecutive ports assigned to instances. Defaults to `20000`."
-        capacity:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Maximum number of instances. 0 prevents new ones. Defaults to `10`."
-      required:
-      - "agent"
-      - "region"
-      - "zone"
-    HostView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Host ID."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        zone:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Zone ID within the region."
-        agent:
-          type: "string"
-          example: "10.0.0.7:8080"
-          description: "Address of the host's agent, as `host:port`."
-        address:
-          type: "string"
-          description: "Host name or IP address of the instances."
-        firstPort:
-          type: "integer"
-          format: "int32"
-          description: "First port assigned to instances."
-        capacity:
-          type: "integer"
-          format: "int32"
-          description: "Maximum number of instances."
-        instances:
-          type: "integer"
-          format: "int32"
-          description: "Number of running and pending instances."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    HttpCheck:
-      type: "object"
-      properties:
-        method:
-          type: "string"
-          enum:
-          - "GET"
-          - "HEAD"
-          description: "Request method. Defaults to `GET`."
-        headers:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Request headers, which may include `Host`. Other values are shown as `***`. Defaults to none."
-        expectedHeaders:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Required response headers and their values. Defaults to none."
-        expectedText:
-          type: "string"
-          description: "Text required in the first 64 KiB of the body. Defaults to none."
-        expectedPattern:
-          type: "string"
-          description: "RE2 expression that must match in the first 64 KiB of the body. Defaults to none."
-        expectedJson:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Required values in the body, by the JSONPath of a single value. Numbers and booleans are compared as text. Defaults to none."
-    HttpCheckPatch:
-      type: "object"
-      properties:
-        method:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "GET"
-          - "HEAD"
-          - null
-          description: "Request method. Defaults to `GET`."
-        headers:
-          type:
-          - "object"
-          - "null"
-          additionalProperties:
-            type:
-            - "string"
-            - "null"
-          description: "Request headers, which may include `Host`. Other values are shown as `***`. Defaults to none."
-        expectedHeaders:
-          type:
-          - "object"
-          - "null"
-          additionalProperties:
-            type:
-            - "string"
-            - "null"
-          description: "Required response headers and their values. Defaults to none."
-        expectedText:
-          type:
-          - "string"
-          - "null"
-          description: "Text required in the first 64 KiB of the body. Defaults to none."
-        expectedPattern:
-          type:
-          - "string"
-          - "null"
-          description: "RE2 expression that must match in the first 64 KiB of the body. Defaults to none."
-        expectedJson:
-          type:
-          - "object"
-          - "null"
-          additionalProperties:
-            type:
-            - "string"
-            - "null"
-          description: "Required values in the body, by the JSONPath of a single value. Numbers and booleans are compared as text. Defaults to none."
-    Instance:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID of the instance."
-        application:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Application ID."
-        release:
-          type: "integer"
-          format: "int64"
-          description: "Number of the deployment that created it."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        host:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Host ID."
-        port:
-          type: "integer"
-          format: "int32"
-          description: "Port on the host."
-        state:
-          type: "string"
-          enum:
-          - "RUNNING"
-          - "DRAINING"
-          - "STOPPING"
-          description: "Desired state."
-        since:
-          type: "string"
-          format: "date-time"
-          description: "Time of the last state change."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
-    JobProgress:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node that runs the job."
-        phase:
-          type: "string"
-          description: "Human-readable phase."
-        percent:
-          type: "integer"
-          format: "int32"
-          description: "Progress of the phase, from 0 to 100, if known."
-    JournalEventView:
-      type: "object"
-      properties:
-        revision:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Position in the journal. Revisions are consecutive and in commit order."
-        at:
-          type: "string"
-          format: "date-time"
-          description: "Time of the event."
-        type:
-          type: "string"
-          description: "Event type. Clients must tolerate types that are not listed."
-          anyOf:
-          - title: "Built-in"
-            enum:
+            x-extensible-enum:
             - "REGION_DECLARED"
             - "REGION_DELETED"
             - "CLUSTER_DECLARED"
@@ -11566,8 +4702,6 @@ components:
             - "NODE_REJOINED"
             - "SPARES_EXHAUSTED"
             - "SPARES_SUFFICIENT"
-            - "FAULT_INJECTED"
-            - "FAULT_ENDED"
             - "CACHE_PURGED"
             - "ROUTING_CONTROL_CHANGED"
             - "SAFETY_RULE_DECLARED"
@@ -11595,25 +4729,8006 @@ components:
             - "RESTORE_CUTOVER_STARTED"
             - "RESTORE_CUTOVER_CANCELED"
             - "CLUSTER_RESTORED"
-          - title: "Other"
+          uniqueItems: true
+      - name: "region"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by region ID."
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+      - name: "node"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by node ID."
+      - name: "actor"
+        in: "query"
+        description: "Filters by the user or service that caused the event."
+        required: false
+        schema:
+          type: "string"
+      - name: "from"
+        in: "query"
+        description: "Earliest event time, inclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "to"
+        in: "query"
+        description: "Latest event time, exclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Returns events older than this revision. Use `next` of the previous page."
+        required: false
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageJournalEventView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/journal/stream:
+    get:
+      tags:
+      - "Journal"
+      summary: "Stream events"
+      description: "Sends server-sent events named `journal`, with the revision as ID. Resume with `Last-Event-ID` or `after`; otherwise the stream starts now. A `gap` event reports pruned events. The server closes the stream periodically. Use `curl -N`, because Swagger UI cannot display streams."
+      operationId: "streamEvents"
+      parameters:
+      - name: "type"
+        in: "query"
+        description: "Filters by event type. Repeatable."
+        required: false
+        schema:
+          type: "array"
+          items:
             type: "string"
+            x-extensible-enum:
+            - "REGION_DECLARED"
+            - "REGION_DELETED"
+            - "CLUSTER_DECLARED"
+            - "CLUSTER_DELETED"
+            - "NODE_DECLARED"
+            - "NODE_DELETED"
+            - "NODE_ADMIN_STATE_CHANGED"
+            - "NODE_SYNCHRONIZED"
+            - "NODE_BECAME_HEALTHY"
+            - "NODE_BECAME_DEGRADED"
+            - "NODE_BECAME_UNHEALTHY"
+            - "NODE_HEALTH_BECAME_UNKNOWN"
+            - "OBSERVER_BECAME_ISOLATED"
+            - "OBSERVER_REJOINED"
+            - "OBSERVER_LOST"
+            - "OPERATION_STARTED"
+            - "OPERATION_STEP_STARTED"
+            - "OPERATION_STEP_COMPLETED"
+            - "OPERATION_STEP_FAILED"
+            - "OPERATION_WAITING_FOR_OPERATOR"
+            - "OPERATION_CANCEL_REQUESTED"
+            - "OPERATION_SUCCEEDED"
+            - "OPERATION_FAILED"
+            - "OPERATION_CANCELLED"
+            - "CLUSTER_BOOTSTRAPPED"
+            - "PRIMARY_SUSPECTED"
+            - "PRIMARY_SUSPICION_CLEARED"
+            - "PRIMARY_STOPPED"
+            - "PRIMARY_RESTARTED"
+            - "FAILOVER_STARTED"
+            - "FAILOVER_PROMOTING"
+            - "PRIMARY_CHANGED"
+            - "FAILOVER_VERIFYING"
+            - "FAILOVER_RECOVERING"
+            - "FAILOVER_COMPLETED"
+            - "FAILOVER_CANCELLED"
+            - "FAILOVER_ABORTED"
+            - "FAILOVER_BLOCKED"
+            - "FAILOVER_REJECTED"
+            - "FAILOVERS_ACKNOWLEDGED"
+            - "FAILOVER_PAUSED"
+            - "FAILOVER_RESUMED"
+            - "SWITCHOVER_SCHEDULED"
+            - "SWITCHOVER_UNSCHEDULED"
+            - "REPLICATION_CHANGED"
+            - "NODE_CLONED"
+            - "ENDPOINTS_PUBLISHED"
+            - "ENDPOINTS_WITHDRAWN"
+            - "PUBLICATION_FAILED"
+            - "PUBLICATION_RECOVERED"
+            - "NODE_CLONE_REQUESTED"
+            - "NODE_RESTART_REQUESTED"
+            - "NODE_RESTARTED"
+            - "NODE_RESTART_ABORTED"
+            - "PARAMETERS_ROLLOUT_STARTED"
+            - "PARAMETERS_ROLLED_OUT"
+            - "PARAMETERS_REJECTED"
+            - "CONFIGURATION_RELOADED"
+            - "DRIFT_DETECTED"
+            - "REPLICATION_SLOT_LOST"
+            - "DURABILITY_RESTORED"
+            - "DURABILITY_DEGRADED"
+            - "READINESS_CHANGED"
+            - "DATA_LOSS_MEASURED"
+            - "FORMER_PRIMARY_REJOINED"
+            - "CONSISTENCY_CHECKED"
+            - "CONSISTENCY_CHECK_FAILED"
+            - "HOOK_CALLED"
+            - "HOOK_FAILED"
+            - "SPARE_ACTIVATED"
+            - "SPARE_RELEASED"
+            - "NODE_REJOINED"
+            - "SPARES_EXHAUSTED"
+            - "SPARES_SUFFICIENT"
+            - "CACHE_PURGED"
+            - "ROUTING_CONTROL_CHANGED"
+            - "SAFETY_RULE_DECLARED"
+            - "SAFETY_RULE_DELETED"
+            - "STANDBY_CATCHING_UP"
+            - "HOST_DECLARED"
+            - "HOST_DELETED"
+            - "APPLICATION_DECLARED"
+            - "APPLICATION_RESUMED"
+            - "APPLICATION_DELETED"
+            - "DEPLOYMENT_STARTED"
+            - "DEPLOYMENT_CHANGED"
+            - "DEPLOYMENT_SUCCEEDED"
+            - "DEPLOYMENT_FAILED"
+            - "DEPLOYMENT_ABORTED"
+            - "INSTANCES_CHANGED"
+            - "REGION_FAILED"
+            - "REGION_FAILOVER_SKIPPED"
+            - "EVACUATION_STARTED"
+            - "EVACUATION_CHANGED"
+            - "EVACUATION_ENDED"
+            - "NODES_DISCOVERED"
+            - "POOLERS_PAUSED"
+            - "POOLER_PAUSE_FAILED"
+            - "RESTORE_CUTOVER_STARTED"
+            - "RESTORE_CUTOVER_CANCELED"
+            - "CLUSTER_RESTORED"
+          uniqueItems: true
+      - name: "region"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by region ID."
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+      - name: "node"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by node ID."
+      - name: "actor"
+        in: "query"
+        description: "Filters by the user or service that caused the event."
+        required: false
+        schema:
+          type: "string"
+      - name: "from"
+        in: "query"
+        description: "Earliest event time, inclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "to"
+        in: "query"
+        description: "Latest event time, exclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "Last-Event-ID"
+        in: "header"
+        required: false
+        schema:
+          type: "integer"
+          format: "int64"
+        description: "Revision of the last event received. The stream resumes after it."
+      - name: "after"
+        in: "query"
+        description: "Starts after this revision."
+        required: false
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/JournalEventView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/nodes:
+    get:
+      tags:
+      - "Nodes"
+      summary: "List nodes"
+      description: "Sorted by ID."
+      operationId: "listNodes"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+      - name: "region"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by region ID."
+      - name: "zone"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by zone ID."
+      - name: "adminState"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+        description: "Filters by administrative state."
+      - name: "health"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+        description: "Filters by health verdict."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageNodeView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/nodes/{id}:
+    get:
+      tags:
+      - "Nodes"
+      summary: "Get a node"
+      operationId: "getNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "Nodes"
+      summary: "Create or replace a node"
+      description: "A new or moved node receives traffic after it passes its health check and synchronization hook. Taking the last serving node out of service requires `force`."
+      operationId: "putNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-5"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeSpec"
+            example:
+              cluster: "sample"
+              region: "local"
+              zone: "a"
+              address: "127.0.0.1:8085"
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/NodeSpec"
+            example:
+              cluster: "sample"
+              region: "local"
+              zone: "a"
+              address: "127.0.0.1:8085"
+        required: true
+      responses:
+        "200":
+          description: "The updated node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "201":
+          description: "The new node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "Nodes"
+      summary: "Delete a node"
+      description: "In-flight requests continue; drain the node first to wait for them. Deleting the last serving node requires `force`."
+      operationId: "deleteNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-5"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    patch:
+      tags:
+      - "Nodes"
+      summary: "Update a node"
+      description: "Applies a JSON merge patch (RFC 7396) to the declaration."
+      operationId: "updateNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/merge-patch+json:
+            schema:
+              $ref: "#/components/schemas/NodePatch"
+            example:
+              weight: 5
+        required: true
+      responses:
+        "200":
+          description: "The updated node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/nodes/{id}/admin-state:
+    put:
+      tags:
+      - "Nodes"
+      summary: "Set node admin state"
+      description: "Takes effect immediately. Use the drain, maintenance and enable operations to track completion. A node that leaves `MAINTENANCE` synchronizes again. Taking the last serving node out of service requires `force`."
+      operationId: "setNodeAdminState"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AdminStateRequest"
+            example:
+              adminState: "DRAINING"
+              reason: "Disk replacement"
+        required: true
+      responses:
+        "200":
+          description: "The updated node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/nodes/{id}/drain:
+    post:
+      tags:
+      - "Operations"
+      summary: "Drain a node"
+      description: "Stops new requests and waits for in-flight requests. On timeout, completes and reports how many remained."
+      operationId: "drainNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeOperationRequest"
+            example:
+              timeout: "30s"
+              reason: "Disk replacement"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/nodes/{id}/enable:
+    post:
+      tags:
+      - "Operations"
+      summary: "Enable a node"
+      description: "The operation completes when the node receives traffic."
+      operationId: "enableNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeOperationRequest"
+            example:
+              reason: "Disk replaced"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/nodes/{id}/health:
+    get:
+      tags:
+      - "Health"
+      summary: "Get node health"
+      description: "Returns the verdict, the decision rule and the evidence of each observer."
+      operationId: "getNodeHealth"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeHealthView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/heartbeat:
+    put:
+      tags:
+      - "Health"
+      summary: "Send a node heartbeat"
+      description: "For clusters whose `check.type` is `HEARTBEAT`. Retry on 503."
+      operationId: "sendNodeHeartbeat"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "204":
+          description: "No Content"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/hints:
+    post:
+      tags:
+      - "Health"
+      summary: "Report failing requests"
+      description: "The observer that receives the hint checks the node immediately, at most once per second. A hint alone never changes a verdict."
+      operationId: "reportFailingRequests"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "202":
+          description: "Accepted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/maintenance:
+    post:
+      tags:
+      - "Operations"
+      summary: "Start node maintenance"
+      description: "Drains the node and takes it out of service."
+      operationId: "startNodeMaintenance"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeOperationRequest"
+            example:
+              reason: "Disk replacement"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/nodes/{id}/probe:
+    post:
+      tags:
+      - "Health"
+      summary: "Probe a node"
+      description: "Runs the health check now. The result counts as a regular check if the observer is assigned to the node."
+      operationId: "probeNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProbeResult"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/restart:
+    post:
+      tags:
+      - "Operations"
+      summary: "Restart a database node"
+      description: "Waits until the cluster can tolerate it, restarts PostgreSQL and waits for replication. By default, a primary switches over first."
+      operationId: "restartDatabaseNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Node ID."
+        example: "db-3"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if writes will block. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ServerRestartRequest"
+            example:
+              primary: "SWITCHOVER"
+              reason: "Apply shared_buffers"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/observers:
+    get:
+      tags:
+      - "Health"
+      summary: "List observers"
+      operationId: "listObservers"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/ObserverView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/operations:
+    get:
+      tags:
+      - "Operations"
+      summary: "List operations"
+      description: "Returns the most recently changed first."
+      operationId: "listOperations"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+      - name: "state"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "WAITING_FOR_OPERATOR"
+          - "CANCELLING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "CANCELLED"
+        description: "Filters by state."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Cursor from `next` of the previous page."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/operations/{id}:
+    get:
+      tags:
+      - "Operations"
+      summary: "Get an operation"
+      operationId: "getOperation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the operation starts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/operations/{id}/cancel:
+    post:
+      tags:
+      - "Operations"
+      summary: "Cancel an operation"
+      description: "A draining node is enabled again, and a restarting node is returned to service first. No further nodes are changed. A DR plan starts no further steps, and a live drill undoes its changes."
+      operationId: "cancelOperation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the operation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/operations/{id}/confirm:
+    post:
+      tags:
+      - "Operations"
+      summary: "Confirm a waiting step"
+      description: "Approves a step of a DR plan, or confirms a restart if the cluster has no restart hook."
+      operationId: "confirmOperationStep"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the operation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConfirmRequest"
+            example:
+              node: "pool-1"
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/clusters/pool {\"spares\": {}, \"nodes\": [ {\"id\": \"pool-1\", \"region\": \"local\", \"zone\": \"a\", \"address\": \"127.0.0.1:8081\"}, {\"id\": \"pool-2\", \"region\": \"local\", \"zone\": \"b\", \"address\": \"127.0.0.1:8082\", \"spare\": true}]}\nPOST /api/v1/clusters/pool/rolling-restart?force=true {\"nodes\": [\"pool-1\"], \"reason\": \"Kernel update\"}\n```"
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/processes:
+    get:
+      tags:
+      - "Status"
+      summary: "List processes and their versions"
+      description: "Lists the control services, gateways and agents. A process that has stopped can be shown as running for up to 40 seconds."
+      operationId: "listProcesses"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProcessesView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/region-matrix:
+    get:
+      tags:
+      - "Regions"
+      summary: "Get the region matrix"
+      description: "Shows latency, reachability and replication lag between regions."
+      operationId: "getRegionMatrix"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionMatrixView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/regions:
+    get:
+      tags:
+      - "Regions"
+      summary: "List regions"
+      description: "Sorted by ID."
+      operationId: "listRegions"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageRegionView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/regions/{id}:
+    get:
+      tags:
+      - "Regions"
+      summary: "Get a region"
+      operationId: "getRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "local"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "Regions"
+      summary: "Create or replace a region"
+      operationId: "putRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "backup"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RegionSpec"
+            example:
+              displayName: "Backup site"
+              zones:
+              - "a"
+              - "b"
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/RegionSpec"
+            example:
+              displayName: "Backup site"
+              zones:
+              - "a"
+              - "b"
+        required: true
+      responses:
+        "200":
+          description: "The updated region"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "201":
+          description: "The new region"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "Regions"
+      summary: "Delete a region"
+      description: "Rejected if the region has nodes or hosts, a safety rule covers it, or all other regions are off."
+      operationId: "deleteRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "backup"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    patch:
+      tags:
+      - "Regions"
+      summary: "Update a region"
+      description: "Applies a JSON merge patch (RFC 7396) to the declaration."
+      operationId: "updateRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "local"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/merge-patch+json:
+            schema:
+              $ref: "#/components/schemas/RegionPatch"
+            example:
+              labels:
+                provider: "on-premises"
+        required: true
+      responses:
+        "200":
+          description: "The updated region"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/regions/{region}/evacuations:
+    post:
+      tags:
+      - "Evacuations"
+      summary: "Evacuate a region"
+      description: "Moves traffic to the other regions in stages, while they are healthy and have capacity, and switches database primaries over. A dry run shows the impact."
+      operationId: "evacuateRegion"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "backup"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EvacuationRequest"
+            example:
+              plan:
+                stages:
+                - 10
+                - 50
+                - 100
+                hold: "2m"
+              reason: "Cooling repair"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\n```"
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/regions/{region}/health:
+    get:
+      tags:
+      - "Evacuations"
+      summary: "Get region health"
+      description: "Includes the estimated impact of losing the region."
+      operationId: "getRegionHealth"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "local"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionHealthView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/restores:
+    get:
+      tags:
+      - "Restores"
+      summary: "List restores"
+      description: "Returns the most recently changed first."
+      operationId: "listRestores"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Cursor from `next` of the previous page."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "Restores"
+      summary: "Restore a cluster"
+      description: "Restores to the end of the archive, a time, an LSN, a restore point or a snapshot. A cluster that has data keeps serving until recovery has reached the target, and requires `confirm` except in a dry run or with `pauseBeforeCutover`. Requires the `admin` scope."
+      operationId: "startRestore"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreRequest"
+            example:
+              cluster: "db"
+              target: {}
+        required: true
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+          headers:
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "confirmation-required, target-not-recoverable, repository-unavailable, backups-not-configured, listing-in-progress (only in a dry run), cluster-not-ready, no-primary or operation-in-progress"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/restores/{id}:
+    get:
+      tags:
+      - "Restores"
+      summary: "Get a restore"
+      description: "Includes the progress of recovery, and the address of the read-only copy while it awaits approval. Cancel a restore like any other operation, which also discards the copy."
+      operationId: "getRestore"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the restore starts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/restores/{id}/approve:
+    post:
+      tags:
+      - "Restores"
+      summary: "Approve a paused restore"
+      description: "Stops the read-only server and installs its copy. A restore in place requires `confirm` except in a dry run. A rejected request leaves the restore waiting. Requires the `admin` scope."
+      operationId: "approveRestore"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the restore starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreApprovalRequest"
+            example:
+              confirm: "db"
+        description: "On the quickstart, send these requests once first:\n\n```\nPOST /api/v1/restores {\"cluster\": \"db\", \"pauseBeforeCutover\": true}\n```"
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreView"
+          headers:
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-not-waiting, confirmation-required, operation-in-progress or cluster-not-ready"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/routing-controls:
+    get:
+      tags:
+      - "Routing controls"
+      summary: "List routing controls"
+      description: "Each region has a control, as does each cluster in each region where it has nodes. The ETag covers all controls."
+      operationId: "listRoutingControls"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?$"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageRoutingControlView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    patch:
+      tags:
+      - "Routing controls"
+      summary: "Set several routing controls"
+      description: "Applies all changes atomically. Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
+      operationId: "setSeveralRoutingControls"
+      parameters:
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "override"
+        in: "query"
+        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "array"
+          default: []
+          items:
+            type: "string"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          uniqueItems: true
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RoutingControlsRequest"
+            example:
+              controls:
+              - id: "local"
+                state: "ON"
+              - id: "local/sample"
+                state: "ON"
+              reason: "Maintenance completed"
+        required: true
+      responses:
+        "200":
+          description: "The updated controls"
+          content:
+            application/json:
+              schema:
+                type: "object"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/routing-controls/{region}:
+    get:
+      tags:
+      - "Routing controls"
+      summary: "Get a region routing control"
+      operationId: "getRegionRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "local"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "Routing controls"
+      summary: "Set a region routing control"
+      description: "Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
+      operationId: "setRegionRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "local"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "override"
+        in: "query"
+        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "array"
+          default: []
+          items:
+            type: "string"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          uniqueItems: true
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RoutingControlRequest"
+            example:
+              state: "ON"
+              reason: "Maintenance completed"
+        required: true
+      responses:
+        "200":
+          description: "The updated control"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/routing-controls/{region}/{cluster}:
+    get:
+      tags:
+      - "Routing controls"
+      summary: "Get a cluster routing control"
+      operationId: "getClusterRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "local"
+      - name: "cluster"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "Routing controls"
+      summary: "Set a cluster routing control"
+      description: "Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
+      operationId: "setClusterRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Region ID."
+        example: "local"
+      - name: "cluster"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "sample"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "override"
+        in: "query"
+        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "array"
+          default: []
+          items:
+            type: "string"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          uniqueItems: true
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RoutingControlRequest"
+            example:
+              state: "ON"
+              reason: "Maintenance completed"
+        required: true
+      responses:
+        "200":
+          description: "The updated control"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/safety-rules:
+    get:
+      tags:
+      - "Safety rules"
+      summary: "List safety rules"
+      description: "Includes the built-in rule. Sorted by ID."
+      operationId: "listSafetyRules"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSafetyRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/safety-rules/{id}:
+    get:
+      tags:
+      - "Safety rules"
+      summary: "Get a safety rule"
+      operationId: "getSafetyRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Safety rule ID."
+        example: "change-window"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "Safety rules"
+      summary: "Create or replace a safety rule"
+      description: "The rule is checked in the same transaction as each change to its routing controls. A rule on a cluster's control also applies to the control of that region."
+      operationId: "putSafetyRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Safety rule ID."
+        example: "change-window"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SafetyRuleSpec"
+            example:
+              controls:
+              - "local/sample"
+              masterSwitch: "ON"
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/SafetyRuleSpec"
+            example:
+              controls:
+              - "local/sample"
+              masterSwitch: "ON"
+        required: true
+      responses:
+        "200":
+          description: "The updated rule"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "201":
+          description: "The new rule"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "Safety rules"
+      summary: "Delete a safety rule"
+      operationId: "deleteSafetyRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Safety rule ID."
+        example: "change-window"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/safety-rules/{id}/master-switch:
+    put:
+      tags:
+      - "Safety rules"
+      summary: "Set a master switch"
+      description: "The rule's routing controls can change only while the switch is on."
+      operationId: "setMasterSwitch"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Safety rule ID."
+        example: "change-window"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MasterSwitchRequest"
+            example:
+              state: "OFF"
+              reason: "Change freeze"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/safety-rules/change-window {\"controls\": [\"local/sample\"], \"masterSwitch\": \"ON\"}\n```"
+      responses:
+        "200":
+          description: "The updated rule"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "region-service"
+  /api/v1/silences:
+    get:
+      tags:
+      - "Alerts"
+      summary: "List silences"
+      description: "Returns all active silences on one page, oldest first."
+      operationId: "listSilences"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSilence"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "Alerts"
+      summary: "Silence alerts"
+      description: "Matching alerts still fire and are listed, but are not delivered until the silence ends."
+      operationId: "createSilence"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SilenceRequest"
+            example:
+              labels:
+                node: "node-1"
+              duration: "2h"
+              reason: "Disk replacement"
+        required: true
+      responses:
+        "201":
+          description: "The new silence"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Silence"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/silences/{id}:
+    get:
+      tags:
+      - "Alerts"
+      summary: "Get a silence"
+      operationId: "getSilence"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+        description: "Silence ID, returned when the silence is created."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Silence"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "Alerts"
+      summary: "End a silence"
+      description: "The alerts that it withheld are delivered if they still fire."
+      operationId: "deleteSilence"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+        description: "Silence ID, returned when the silence is created."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Ended"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "health-service"
+  /api/v1/snapshots:
+    get:
+      tags:
+      - "Snapshots"
+      summary: "List database snapshots"
+      description: "Returns the oldest first."
+      operationId: "listSnapshots"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Filters by cluster ID."
+        example: "db"
+      - name: "repository"
+        in: "query"
+        description: "Repository of the cluster."
+        required: false
+        schema:
+          type: "string"
+          default: "FIRST"
+          enum:
+          - "FIRST"
+          - "SECOND"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageBackup"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "Snapshots"
+      summary: "Take a database snapshot"
+      description: "Takes a full backup that retention never deletes. Restore it with `target.snapshot`."
+      operationId: "takeSnapshot"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SnapshotRequest"
+            example:
+              cluster: "db"
+              name: "before-upgrade"
+        required: true
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/snapshots/control-plane:
+    get:
+      tags:
+      - "Snapshots"
+      summary: "Export the control plane's state"
+      description: "Returns all declarations and resources at one revision as gzip-compressed JSON. The file contains secrets, so this requires the scope `admin`. It is encrypted with the first key of `holdfast.store.encryption-keys`, if that is set."
+      operationId: "exportControlPlane"
+      responses:
+        "200":
+          description: "The snapshot file"
+          content:
+            application/gzip:
+              schema:
+                type: "string"
+                format: "binary"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "Snapshots"
+      summary: "Import the control plane's state"
+      description: "Adds an exported snapshot to the store in one transaction. Active-passive clusters stay blocked until `POST /api/v1/clusters/{id}/failover/acknowledge` adopts their current primary. Unfinished deployments and evacuations are paused."
+      operationId: "importControlPlane"
+      parameters:
+      - name: "merge"
+        in: "query"
+        description: "Allows a store that has declarations. They are kept, and the rest is added."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/gzip:
+            schema:
+              type: "string"
+              format: "binary"
+        required: true
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SnapshotImportView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          description: "The file exceeds 32 MiB, or the `max-body` setting of the API proxy"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/snapshots/{cluster}/{name}:
+    delete:
+      tags:
+      - "Snapshots"
+      summary: "Delete a database snapshot"
+      description: "Removes the name and applies retention, which deletes the backup unless it is still needed."
+      operationId: "deleteSnapshot"
+      parameters:
+      - name: "cluster"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+        description: "Cluster ID."
+        example: "db"
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+        description: "Snapshot name."
+        example: "before-upgrade"
+      - name: "repository"
+        in: "query"
+        description: "Repository of the cluster."
+        required: false
+        schema:
+          type: "string"
+          default: "FIRST"
+          enum:
+          - "FIRST"
+          - "SECOND"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "The result of a dry run"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/status:
+    get:
+      tags:
+      - "Status"
+      summary: "Get system status"
+      description: "Returns regions, clusters and nodes as this gateway sees them."
+      operationId: "getSystemStatus"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StatusView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "gateway-service"
+  /api/v1/status/stream:
+    get:
+      tags:
+      - "Status"
+      summary: "Stream system status"
+      description: "Sends the full status as a server-sent event on connection and after changes, at most five times per second. Use `curl -N`, because Swagger UI cannot display streams."
+      operationId: "streamSystemStatus"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/StatusView"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "gateway-service"
+  /api/v1/store:
+    get:
+      tags:
+      - "Store"
+      summary: "Get the store cluster"
+      description: "Works while the store is down. The events are copied to the journal as `STORE_CHANGED`."
+      operationId: "getStore"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/store/degrade:
+    post:
+      tags:
+      - "Store"
+      summary: "Run the store without a standby"
+      description: "Lets the store's primary acknowledge commits alone until a standby has caught up. Requires the scope `admin`."
+      operationId: "degradeStore"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DegradeRequest"
+            example:
+              reason: "Both standbys are lost"
+        required: true
+      responses:
+        "200":
+          description: "Dry run: the resulting state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/store/failover:
+    post:
+      tags:
+      - "Store"
+      summary: "Start a failover of the store"
+      description: "Replaces the store's primary regardless of its health. With `allowDataLoss`, this recovers from the permanent loss of two nodes."
+      operationId: "startStoreFailover"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FailoverRequest"
+            example:
+              reason: "Failover drill"
+      responses:
+        "200":
+          description: "Dry run: the resulting state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+  /api/v1/store/switchover:
+    post:
+      tags:
+      - "Store"
+      summary: "Start a switchover of the store"
+      description: "Moves the store's primary without data loss. It cannot be scheduled. Like the other requests to the store cluster, it fails with `store-not-managed` if the store is external or a single server."
+      operationId: "startStoreSwitchover"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SwitchoverRequest"
+            example:
+              reason: "Planned maintenance"
+      responses:
+        "200":
+          description: "Dry run: the resulting state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoreView"
+          headers:
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Location:
+              $ref: "#/components/headers/Location"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+        default:
+          $ref: "#/components/responses/Problem"
+    x-service: "failover-service"
+components:
+  headers:
+    ETag:
+      description: "The version of the resource. Send it as `If-Match` to change only this version. Absent for silences, drills and most operations that have just started."
+      schema:
+        type: "string"
+    Location:
+      description: "The path of the new resource, or of the resource that reports the progress."
+      schema:
+        type: "string"
+  securitySchemes:
+    bearer:
+      type: "http"
+      scheme: "bearer"
+      description: "A token with the `read`, `operate` or `admin` scope."
+  parameters:
+    Idempotency-Key:
+      name: "Idempotency-Key"
+      in: "header"
+      description: "Unique key. Repeating a request with the same key has no further effect."
+      schema:
+        type: "string"
+        maxLength: 255
+        minLength: 1
+    If-Match:
+      name: "If-Match"
+      in: "header"
+      description: "Applies the change only if this ETag, including its quotes, is current."
+      schema:
+        type: "string"
+    If-None-Match:
+      name: "If-None-Match"
+      in: "header"
+      description: "Set to `*` to fail if the resource already exists."
+      schema:
+        type: "string"
+    dryRun:
+      name: "dryRun"
+      in: "query"
+      description: "Validates and previews the change without applying it. Defaults to `false`."
+      schema:
+        type: "boolean"
+  responses:
+    Problem:
+      description: "Any other error"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem400:
+      description: "Malformed request; `errors` identifies the parameter, header or field"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem401:
+      description: "No valid bearer token"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem403:
+      description: "The token lacks the required scope"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem404:
+      description: "Resource not found"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem409:
+      description: "Conflict with the current state"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem412:
+      description: "The If-Match or If-None-Match precondition failed"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem413:
+      description: "The request body exceeds 1 MiB"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem415:
+      description: "Unsupported media type"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem422:
+      description: "Validation failed (see `errors`), or the Idempotency-Key was used for another request"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem503:
+      description: "The store or a required service is unavailable"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+  schemas:
+    AcknowledgeRequest:
+      type: "object"
+      properties:
+        comment:
+          type: "string"
+          maxLength: 500
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          description: "Comment for other operators. None by default."
+      description: "The acknowledgment of an alert."
+    AdminStateRequest:
+      type: "object"
+      properties:
+        adminState:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          description: "Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE` is out of service."
+        reason:
+          type: "string"
+          maxLength: 500
+          description: "Reason, recorded in the journal."
+      required:
+      - "adminState"
+      description: "A request to set the admin state of a node."
+    AgentReport:
+      type: "object"
+      properties:
+        instance:
+          type: "string"
+          description: "ID of the agent process, which changes on each start."
+        sequence:
+          type: "integer"
+          format: "int64"
+          description: "Sequence number of the report within this process."
+        uptime:
+          type: "string"
+          example: "500ms"
+          description: "Agent uptime, including time spent suspended."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID."
+        acceptedToken:
+          $ref: "#/components/schemas/FencingToken"
+          description: "Highest fencing token persisted. Commands with lower tokens are rejected."
+        lastCommand:
+          $ref: "#/components/schemas/CommandResponse"
+          description: "Result of the last command, without a nested report. Absent before the first command."
+        state:
+          type: "string"
+          enum:
+          - "ABSENT"
+          - "STOPPED"
+          - "STARTING"
+          - "RUNNING"
+          - "CLOSED"
+          - "FENCED"
+          - "CRASHED"
+          description: "PostgreSQL state. `ABSENT` has no data directory, `CLOSED` runs but rejects clients, and `FENCED` stays stopped until a command starts it."
+        stateDetail:
+          type: "string"
+          description: "Human-readable explanation of the state."
+        role:
+          type: "string"
+          enum:
+          - "PRIMARY"
+          - "STANDBY"
+          description: "Replication role. Absent while PostgreSQL is not running and no command has assigned one."
+        promotable:
+          type: "string"
+          enum:
+          - "NO"
+          - "PREPARED"
+          - "DETACHED"
+          description: "Readiness for promotion. `PREPARED` still streams WAL; `DETACHED` has durably stopped streaming."
+        stoppedCleanly:
+          type: "boolean"
+          description: "Whether PostgreSQL is stopped and wrote a shutdown checkpoint."
+        position:
+          $ref: "#/components/schemas/WalPosition"
+          description: "Timeline and flush LSN. Known for a stopped server only after a clean shutdown, and for a standby only once it is consistent."
+        forkedAt:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which the current timeline began."
+        upstream:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node from which this standby streams, if any."
+        sender:
+          $ref: "#/components/schemas/AgentReportSender"
+          description: "Synchronous replication state. Primary only."
+        clonedBy:
+          $ref: "#/components/schemas/FencingToken"
+          description: "Token of the command that cloned the data directory. Absent if it is not a clone."
+        replayed:
+          type: "string"
+          example: "16/B374D848"
+          description: "Replay LSN of a standby."
+        standbys:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StandbyView"
+          description: "Standbys that stream from this server."
+        systemIdentifier:
+          type: "string"
+          description: "PostgreSQL system identifier, equal on all nodes of a cluster."
+        serverVersion:
+          type: "integer"
+          format: "int32"
+          description: "PostgreSQL version number, such as 180001."
+        lastPause:
+          $ref: "#/components/schemas/AgentReportProcessPause"
+          description: "Last process pause or clock jump detected."
+        retainedDirectories:
+          type: "array"
+          items:
+            type: "string"
+          description: "Replaced data directories that are still retained."
+        lastRestartId:
+          type: "string"
+          description: "ID of the last restart command, once a server that started after it is running."
+        parameters:
+          $ref: "#/components/schemas/NodeParameters"
+          description: "State of the declared PostgreSQL parameters."
+        slots:
+          type: "array"
+          items:
+            type: "string"
+          description: "Replication slots that Holdfast created on this server."
+        exposure:
+          $ref: "#/components/schemas/DataLossExposure"
+          description: "Remaining lease and WAL that other nodes may lack."
+      description: "The state of a node as reported by its agent."
+    AgentReportProcessPause:
+      type: "object"
+      properties:
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Detection time."
+        duration:
+          type: "string"
+          example: "500ms"
+          description: "Duration of the pause."
+        clockMovedBy:
+          type: "string"
+          example: "500ms"
+          description: "Additional change of the wall clock. Negative if it was set back."
+      description: "A pause of the agent process, or a jump of its clock."
+    AgentReportSender:
+      type: "object"
+      properties:
+        effective:
+          $ref: "#/components/schemas/SyncQuorum"
+          description: "Synchronous quorum applied by every WAL sender."
+        since:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which that quorum took effect."
+        flushed:
+          type: "object"
+          additionalProperties:
+            type: "string"
+            example: "16/B374D848"
+          description: "Flush LSN of each connected standby, by node ID."
+      description: "The synchronous replication status of a primary."
+    AlertAcknowledgement:
+      type: "object"
+      properties:
+        by:
+          type: "string"
+          description: "Name of the caller."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Time of the acknowledgement."
+        comment:
+          type: "string"
+          description: "Comment for other operators."
+      description: "Records that someone is working on an alert."
+    AlertRuleSpec:
+      type: "object"
+      properties:
+        enabled:
+          type: "boolean"
+          description: "Whether the rule fires. Defaults to `true`."
+        severity:
+          type: "string"
+          enum:
+          - "WARNING"
+          - "CRITICAL"
+          description: "Severity of new alerts. The default depends on the rule."
+        pendingPeriod:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "7d"
+          description: "How long the condition must hold before the alert fires. The default depends on the rule."
+        threshold:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+          description: "Threshold in the rule's unit, only for a rule that has a unit. The default depends on the rule."
+      description: "The settings of a built-in alert rule."
+    AlertRuleStatus:
+      type: "object"
+      properties:
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`FIRING`: whether an alert of this rule is firing, even if it is silenced."
+        description:
+          type: "string"
+          description: "What the rule detects."
+        unit:
+          type: "string"
+          enum:
+          - "NONE"
+          - "PERCENT"
+          - "BYTES"
+          - "HOURS"
+          - "DAYS_LEFT"
+          description: "The unit of the threshold; absent if the rule has none. `DAYS_LEFT` fires below the threshold, and the others at or above it."
+        runbookUrl:
+          type: "string"
+          description: "The runbook for alerts of this rule."
+      description: "The state of an alert rule."
+    AlertRuleView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
+          - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "The ID of the alert rule."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The revision of the last change, for use in `If-Match`; 0 if it was never changed."
+        spec:
+          $ref: "#/components/schemas/AlertRuleSpec"
+          description: "The effective settings, which `PUT` accepts unchanged."
+        status:
+          $ref: "#/components/schemas/AlertRuleStatus"
+          description: "The observed state."
+      description: "A built-in alert rule and its state."
+    AlertView:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+          description: "ID of this occurrence. A condition that returns gets a new ID."
+        rule:
+          type: "string"
+          enum:
+          - "NODE_DOWN"
+          - "REGION_DOWN"
+          - "CLUSTER_DOWN"
+          - "REDUNDANCY_LOST"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_NOT_READY"
+          - "DURABILITY_WEAKENED"
+          - "REPLICATION_LAG"
+          - "REPLICATION_SLOT_LAG"
+          - "REPLICATION_SLOT_LOST"
+          - "DISK_SPACE_LOW"
+          - "NODE_PROBLEM"
+          - "NO_OBSERVER_QUORUM"
+          - "CERTIFICATE_EXPIRING"
+          - "BACKUP_STALE"
+          - "BACKUP_FAILING"
+          - "VERIFICATION_FAILED"
+          - "DRILL_OBJECTIVE_MISSED"
+          - "CONTROL_PLANE_DEGRADED"
+          - "STORE_UNAVAILABLE"
+          description: "Rule that fired."
+        state:
+          type: "string"
+          enum:
+          - "FIRING"
+          - "RESOLVED"
+          description: "Whether the condition still holds."
+        severity:
+          type: "string"
+          enum:
+          - "WARNING"
+          - "CRITICAL"
+          description: "Severity of the rule when the alert fired."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Affected resource, by `region`, `cluster`, `node`, `plan` or `component`."
+        summary:
+          type: "string"
+          description: "Description of the condition when the alert fired."
+        runbookUrl:
+          type: "string"
+          description: "Link to the rule's runbook."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "When the condition began."
+        resolvedAt:
+          type: "string"
+          format: "date-time"
+          description: "When the alert resolved. Absent while it fires."
+        acknowledgement:
+          $ref: "#/components/schemas/AlertAcknowledgement"
+          description: "Who is working on the alert, if anyone."
+        silencedBy:
+          type: "array"
+          items:
+            type: "integer"
+            format: "int64"
+          description: "IDs of the active silences that match a firing alert."
+      description: "An alert as the API and webhooks present it."
+    ApplicationScale:
+      type: "object"
+      properties:
+        nodes:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Number of instances, or their minimum if the region is autoscaled."
+      required:
+      - "nodes"
+      description: "The declared size of an application in one region."
+    ApplicationSpec:
+      type: "object"
+      properties:
+        regions:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/ApplicationSpecRegionSettings"
+          minProperties: 1
+          maxProperties: 100
+          description: "Settings for each region in which the application runs, by region ID."
+        rollout:
+          $ref: "#/components/schemas/RolloutPlan"
+          description: "Default rollout plan for deployments."
+        stopTimeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1h"
+          description: "Time allowed for an instance to shut down before it is killed. Defaults to `30s`."
+      required:
+      - "regions"
+      description: "The placement and rollout settings of an application."
+    ApplicationSpecRegionSettings:
+      type: "object"
+      properties:
+        nodes:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Number of instances, or the initial number with `scaling`."
+        environment:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            maxLength: 4096
+          maxProperties: 100
+          description: "Environment variables, which override those of the release. Values are shown as `***`. Defaults to none."
+        scaling:
+          $ref: "#/components/schemas/Scaling"
+          description: "Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default."
+        resources:
+          $ref: "#/components/schemas/Resources"
+          description: "Resources per instance, which override those of the release."
+      required:
+      - "nodes"
+      description: "The settings of an application in one region."
+    ApplicationStatus:
+      type: "object"
+      properties:
+        observedVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The version from which this status was computed; changes other than instance counts take effect only with the next deployment."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`READY`: whether each region has its desired number of healthy instances. `DEPLOYED`: whether the latest deployment has succeeded."
+        paused:
+          type: "string"
+          description: "Why its instances and pods are left as they are; absent unless it is paused."
+        deployment:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The latest deployment; absent before the first one."
+        instances:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ApplicationStatusInstanceView"
+          description: "The instances that run, or are about to run, on hosts."
+        pods:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ApplicationStatusPodSetView"
+          description: "The pod sets that run, or are about to run, on Kubernetes; each pod is a node of the cluster."
+      description: "The observed state of an application."
+    ApplicationStatusInstanceView:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The node that the instance is in the application's cluster."
+        release:
+          type: "integer"
+          format: "int64"
+          description: "The number of its deployment."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The region of the host."
+        host:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The host that runs it."
+        port:
+          type: "integer"
+          format: "int32"
+          description: "The port on which it listens."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "DRAINING"
+          - "STOPPING"
+          description: "The desired state."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "When the desired state last changed."
+      description: "An instance on a host."
+    ApplicationStatusPodSetView:
+      type: "object"
+      properties:
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The region of the Kubernetes cluster."
+        release:
+          type: "integer"
+          format: "int64"
+          description: "The number of their deployment."
+        replicas:
+          type: "integer"
+          format: "int32"
+          description: "The desired number of pods."
+      description: "The pods of one release in a region."
+    ApplicationView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The ID of the application."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The revision of the last change, for use in `If-Match`."
+        spec:
+          $ref: "#/components/schemas/ApplicationSpec"
+          description: "The declaration, which `PUT` accepts unchanged; secrets are masked."
+        status:
+          $ref: "#/components/schemas/ApplicationStatus"
+          description: "The observed state."
+      description: "An application and the state of its instances."
+    Artifact:
+      type: "object"
+      properties:
+        url:
+          type: "string"
+          format: "uri"
+          description: "HTTP or HTTPS download URL. Its user information and query are secrets."
+        sha256:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "SHA-256 digest in lowercase hexadecimal. A file that does not match is never run."
+      required:
+      - "sha256"
+      - "url"
+      description: "The file of a release."
+    AzureContainer:
+      type: "object"
+      properties:
+        account:
+          type: "string"
+          pattern: "^[a-z0-9]{3,24}$"
+          description: "Name of the storage account."
+        container:
+          type: "string"
+          pattern: "^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$"
+          description: "Name of an existing container."
+        endpoint:
+          type: "string"
+          pattern: "^https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?$"
+          description: "HTTPS URL of the service, without the account. Defaults to `https://blob.core.windows.net`."
+        path:
+          type: "string"
+          pattern: "^(?:/|(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
+          maxLength: 500
+          description: "Prefix of all blobs. Defaults to `/holdfast`."
+        pathStyle:
+          type: "boolean"
+          description: "Whether the account is part of the path instead of the host name. Defaults to `false`."
+        accountKey:
+          type: "string"
+          example: "secret-file:shop/token"
+          description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
+        sasToken:
+          type: "string"
+          example: "secret-file:shop/token"
+          description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
+        caCertificate:
+          type: "string"
+          minLength: 1
+          maxLength: 32768
+          description: "PEM certificates that replace the system's trust store. Defaults to none."
+      required:
+      - "account"
+      - "container"
+      description: "A container in Azure Blob Storage."
+    AzureContainerPatch:
+      type: "object"
+      properties:
+        account:
+          type:
+          - "string"
+          - "null"
+          pattern: "^[a-z0-9]{3,24}$"
+          description: "Name of the storage account."
+        container:
+          type:
+          - "string"
+          - "null"
+          pattern: "^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$"
+          description: "Name of an existing container."
+        endpoint:
+          type:
+          - "string"
+          - "null"
+          pattern: "^https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?$"
+          description: "HTTPS URL of the service, without the account. Defaults to `https://blob.core.windows.net`."
+        path:
+          type:
+          - "string"
+          - "null"
+          pattern: "^(?:/|(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
+          maxLength: 500
+          description: "Prefix of all blobs. Defaults to `/holdfast`."
+        pathStyle:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether the account is part of the path instead of the host name. Defaults to `false`."
+        accountKey:
+          type:
+          - "string"
+          - "null"
+          example: "secret-file:shop/token"
+          description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
+        sasToken:
+          type:
+          - "string"
+          - "null"
+          example: "secret-file:shop/token"
+          description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
+        caCertificate:
+          type:
+          - "string"
+          - "null"
+          minLength: 1
+          maxLength: 32768
+          description: "PEM certificates that replace the system's trust store. Defaults to none."
+      description: "A merge patch of `AzureContainer`. `null` resets a field."
+    Backup:
+      type: "object"
+      properties:
+        label:
+          type: "string"
+          description: "Name in the repository."
+        type:
+          type: "string"
+          enum:
+          - "FULL"
+          - "DIFFERENTIAL"
+          - "INCREMENTAL"
+          description: "Backup type."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        completedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time, which may be rounded down to a second."
+        timeline:
+          type: "integer"
+          format: "int32"
+          description: "Timeline on which it was taken."
+        startLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which replay starts."
+        stopLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN from which a restored copy is consistent."
+        databaseBytes:
+          type: "integer"
+          format: "int64"
+          description: "Size of the restored data, in bytes."
+        repositoryBytes:
+          type: "integer"
+          format: "int64"
+          description: "Space that it adds to the repository, in bytes."
+        dependsOn:
+          type: "array"
+          items:
+            type: "string"
+          description: "Labels of the backups that hold its unchanged files."
+        snapshot:
+          type: "string"
+          description: "Name under which it is exempt from retention, if any."
+        verifiedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of its last successful restore verification, if any."
+        job:
+          type: "string"
+          description: "ID of the agent job that took it. Absent if Holdfast did not take it."
+        integrity:
+          type: "string"
+          enum:
+          - "CLEAN"
+          - "CORRUPT"
+          - "NOT_CHECKED"
+          description: "`CLEAN` if all page checksums were valid and all files are present, `CORRUPT` if pages or files are damaged or missing, and `NOT_CHECKED` if no damage is known but the pages were not checked. A restore uses a corrupt backup only if `target.backup` names it."
+        defect:
+          $ref: "#/components/schemas/BackupDefect"
+          description: "Why the backup does not count for retention. Absent if no defect is known."
+      description: "A completed backup."
+    BackupDefect:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          enum:
+          - "INVALID_PAGES"
+          - "DAMAGED_FILES"
+          - "UNREADABLE_METADATA"
+          - "FAILED_VERIFICATION"
+          description: "Type of the defect. Every type but `FAILED_VERIFICATION` makes the backup corrupt."
+        detail:
+          type: "string"
+          description: "Description of the defect."
+      description: "Why a backup does not count for retention."
+    BackupRepository:
+      type: "object"
+      properties:
+        directory:
+          type: "string"
+          maxLength: 1000
+          pattern: "^(?:(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
+          description: "Absolute path at which every node sees the same storage. Set exactly one of this, `s3`, `azure` and `gcs`."
+        s3:
+          $ref: "#/components/schemas/S3Bucket"
+          description: "S3-compatible bucket. Requires pgBackRest."
+        azure:
+          $ref: "#/components/schemas/AzureContainer"
+          description: "Container in Azure Blob Storage. Requires pgBackRest."
+        gcs:
+          $ref: "#/components/schemas/GcsBucket"
+          description: "Bucket in Google Cloud Storage. Requires pgBackRest."
+        encryptionKey:
+          type: "string"
+          example: "secret-file:shop/token"
+          description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
+      description: "The location of backups and archived WAL: exactly one of a directory and three kinds of object store."
+    BackupRepositoryPatch:
+      type: "object"
+      properties:
+        directory:
+          type:
+          - "string"
+          - "null"
+          maxLength: 1000
+          pattern: "^(?:(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
+          description: "Absolute path at which every node sees the same storage. Set exactly one of this, `s3`, `azure` and `gcs`."
+        s3:
+          description: "S3-compatible bucket. Requires pgBackRest."
+          oneOf:
+          - $ref: "#/components/schemas/S3BucketPatch"
+          - type: "null"
+        azure:
+          description: "Container in Azure Blob Storage. Requires pgBackRest."
+          oneOf:
+          - $ref: "#/components/schemas/AzureContainerPatch"
+          - type: "null"
+        gcs:
+          description: "Bucket in Google Cloud Storage. Requires pgBackRest."
+          oneOf:
+          - $ref: "#/components/schemas/GcsBucketPatch"
+          - type: "null"
+        encryptionKey:
+          type:
+          - "string"
+          - "null"
+          example: "secret-file:shop/token"
+          description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
+      description: "A merge patch of `BackupRepository`. `null` resets a field."
+    BackupRequest:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "FULL"
+          - "DIFFERENTIAL"
+          - "INCREMENTAL"
+          description: "Backup type. With the built-in engine, every backup is full. Defaults to `FULL`."
+        repository:
+          type: "string"
+          enum:
+          - "FIRST"
+          - "SECOND"
+          description: "Repository that receives the backup. Defaults to `FIRST`."
+      description: "A request for a backup."
+    BackupRetention:
+      type: "object"
+      properties:
+        window:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "36500d"
+          description: "How far back the cluster stays restorable to any point in time, such as `30d`. Set at most one of this and `fullBackups`. Without either, the window is 14 days, and backups that Holdfast did not take are never deleted."
+        fullBackups:
+          type: "integer"
+          format: "int32"
+          minimum: 1
+          maximum: 10000
+          description: "Number of restorable full backups that are kept with all later backups and WAL. Manual backups count too."
+      description: "Which backups are kept."
+    BackupRetentionPatch:
+      type: "object"
+      properties:
+        window:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "36500d"
+          description: "How far back the cluster stays restorable to any point in time, such as `30d`. Set at most one of this and `fullBackups`. Without either, the window is 14 days, and backups that Holdfast did not take are never deleted."
+        fullBackups:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          minimum: 1
+          maximum: 10000
+          description: "Number of restorable full backups that are kept with all later backups and WAL. Manual backups count too."
+      description: "A merge patch of `BackupRetention`. `null` resets a field."
+    BackupSchedule:
+      type: "object"
+      properties:
+        full:
+          type: "string"
+          maxLength: 100
+          description: "Cron expression for full backups, such as `0 1 * * 0`. Defaults to none."
+        differential:
+          type: "string"
+          maxLength: 100
+          description: "Cron expression for backups of the changes since the last full backup. Defaults to none."
+        incremental:
+          type: "string"
+          maxLength: 100
+          description: "Cron expression for backups of the changes since the last backup. Defaults to none."
+        verification:
+          type: "string"
+          maxLength: 100
+          description: "Cron expression for restore verifications. Defaults to none."
+        timeZone:
+          type: "string"
+          maxLength: 100
+          description: "IANA time zone of the expressions. Defaults to `UTC`."
+      description: "Cron expressions for backups and their verification."
+    BackupSchedulePatch:
+      type: "object"
+      properties:
+        full:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          description: "Cron expression for full backups, such as `0 1 * * 0`. Defaults to none."
+        differential:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          description: "Cron expression for backups of the changes since the last full backup. Defaults to none."
+        incremental:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          description: "Cron expression for backups of the changes since the last backup. Defaults to none."
+        verification:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          description: "Cron expression for restore verifications. Defaults to none."
+        timeZone:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          description: "IANA time zone of the expressions. Defaults to `UTC`."
+      description: "A merge patch of `BackupSchedule`. `null` resets a field."
+    BackupSettings:
+      type: "object"
+      properties:
+        engine:
+          type: "string"
+          enum:
+          - "PGBACKREST"
+          - "BUILT_IN"
+          description: "Program that writes the repositories. `BUILT_IN` needs no pgBackRest, but takes only full, uncompressed backups to an unencrypted directory. Defaults to `PGBACKREST`."
+        repository:
+          $ref: "#/components/schemas/BackupRepository"
+          description: "Location of the backups and the archived WAL."
+        secondRepository:
+          $ref: "#/components/schemas/BackupRepository"
+          description: "Another location that receives all WAL, and has backups of its own. Defaults to none."
+        schedule:
+          $ref: "#/components/schemas/BackupSchedule"
+          description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
+        retention:
+          $ref: "#/components/schemas/BackupRetention"
+          description: "Which backups are kept. Snapshots and the last verified backup are kept in addition."
+        parallelism:
+          type: "integer"
+          format: "int32"
+          minimum: 1
+          maximum: 64
+          description: "Number of pgBackRest processes. Defaults to one per CPU core, up to 4."
+        pgbackrest:
+          $ref: "#/components/schemas/PgBackRestOptions"
+          description: "Options of pgBackRest, for both repositories. Defaults to the default of each option."
+      required:
+      - "repository"
+      description: "Backups and WAL archiving of a PostgreSQL cluster."
+    BackupSettingsPatch:
+      type: "object"
+      properties:
+        engine:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "PGBACKREST"
+          - "BUILT_IN"
+          - null
+          description: "Program that writes the repositories. `BUILT_IN` needs no pgBackRest, but takes only full, uncompressed backups to an unencrypted directory. Defaults to `PGBACKREST`."
+        repository:
+          description: "Location of the backups and the archived WAL."
+          oneOf:
+          - $ref: "#/components/schemas/BackupRepositoryPatch"
+          - type: "null"
+        secondRepository:
+          description: "Another location that receives all WAL, and has backups of its own. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/BackupRepositoryPatch"
+          - type: "null"
+        schedule:
+          description: "Defaults to a full backup on Sundays and a differential backup on other days, at 01:00 UTC."
+          oneOf:
+          - $ref: "#/components/schemas/BackupSchedulePatch"
+          - type: "null"
+        retention:
+          description: "Which backups are kept. Snapshots and the last verified backup are kept in addition."
+          oneOf:
+          - $ref: "#/components/schemas/BackupRetentionPatch"
+          - type: "null"
+        parallelism:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          minimum: 1
+          maximum: 64
+          description: "Number of pgBackRest processes. Defaults to one per CPU core, up to 4."
+        pgbackrest:
+          description: "Options of pgBackRest, for both repositories. Defaults to the default of each option."
+          oneOf:
+          - $ref: "#/components/schemas/PgBackRestOptionsPatch"
+          - type: "null"
+      description: "A merge patch of `BackupSettings`. `null` resets a field."
+    BackupStatus:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        repository:
+          type: "string"
+          description: "Path or URL of the first repository, which the fields up to `lastVerification` describe."
+        archiving:
+          type: "boolean"
+          description: "Whether the primary archives WAL, its last attempt succeeded, and no file has waited for a minute."
+        pendingSegments:
+          type: "integer"
+          format: "int32"
+          description: "Completed WAL files that the primary has not archived yet. Absent if that is unknown."
+        listedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start of the listing that `backups` and `windows` show, which can be minutes ago for a large archive. Absent if the repository cannot be read or is still being listed; they are then unknown, although empty."
+        backups:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Backup"
+          description: "Backups in the repository, oldest first."
+        windows:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RecoveryWindow"
+          description: "Periods to which the cluster can be restored."
+        archivedUntil:
+          type: "string"
+          format: "date-time"
+          description: "Time up to which a restore can recover every commit. It is current while the primary confirms that it has no commit outside the archive. Absent if no backup can be restored, or if the timeline is ambiguous."
+        lastVerification:
+          $ref: "#/components/schemas/VerificationReport"
+          description: "Report of the last restore verification, if any."
+        secondRepository:
+          $ref: "#/components/schemas/BackupStatusRepositoryStatus"
+          description: "State of the second repository, if one is declared."
+        running:
+          $ref: "#/components/schemas/BackupStatusRunningBackup"
+          description: "Backup, verification or deletion in progress, if any."
+        problems:
+          type: "array"
+          items:
+            type: "string"
+          description: "Conditions that need attention in either repository. Empty if there are none."
+      description: "The backups of a cluster and the periods to which it can be restored."
+    BackupStatusRepositoryStatus:
+      type: "object"
+      properties:
+        repository:
+          type: "string"
+          description: "Path or URL of the repository."
+        archiving:
+          type: "boolean"
+          description: "Whether the primary archives WAL to it, its last attempt succeeded, and no file has waited for a minute."
+        pendingSegments:
+          type: "integer"
+          format: "int32"
+          description: "Completed WAL files that it has not received yet. Absent if that is unknown."
+        listedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start of the listing that `backups` and `windows` show. Absent if they are unknown."
+        backups:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Backup"
+          description: "Backups in the repository, oldest first."
+        windows:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RecoveryWindow"
+          description: "Periods to which the cluster can be restored from it."
+        archivedUntil:
+          type: "string"
+          format: "date-time"
+          description: "Time up to which a restore from it can recover every commit. Absent if no backup can be restored."
+        lastVerification:
+          $ref: "#/components/schemas/VerificationReport"
+          description: "Report of the last restore verification in it, if any."
+        problems:
+          type: "array"
+          items:
+            type: "string"
+          description: "Conditions that need attention in it. Empty if there are none."
+      description: "The state of one repository, with the same fields as in `BackupStatus`."
+    BackupStatusRunningBackup:
+      type: "object"
+      properties:
+        operation:
+          type: "string"
+          format: "uuid"
+          description: "Operation ID, with which it can be canceled."
+        type:
+          type: "string"
+          description: "Operation type."
+        progress:
+          $ref: "#/components/schemas/JobProgress"
+          description: "Progress of the running job. Absent if its agent reports none."
+      description: "An unfinished operation on the repository."
+    BackupVerificationRequest:
+      type: "object"
+      properties:
+        target:
+          $ref: "#/components/schemas/RecoveryTarget"
+          description: "Point to which the scratch instance is restored. Defaults to the end of the archive."
+      description: "A request for a restore verification."
+    Balancing:
+      type: "object"
+      properties:
+        policy:
+          type: "string"
+          enum:
+          - "WEIGHTED_ROUND_ROBIN"
+          - "LEAST_REQUEST"
+          - "CONSISTENT_HASH"
+          description: "Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`."
+        hashKey:
+          $ref: "#/components/schemas/HashKey"
+          description: "Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address."
+        panicThreshold:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
+        preferZone:
+          type: "boolean"
+          description: "Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`."
+        slowStart:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1h"
+          description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
+        stickyCookie:
+          $ref: "#/components/schemas/StickyCookie"
+          description: "Cookie that pins a client to one node or region. Disabled by default."
+        regions:
+          $ref: "#/components/schemas/RegionPreference"
+          description: "Preference among regions. Defaults to none."
+      description: "The load balancing settings of a cluster."
+    BalancingPatch:
+      type: "object"
+      properties:
+        policy:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "WEIGHTED_ROUND_ROBIN"
+          - "LEAST_REQUEST"
+          - "CONSISTENT_HASH"
+          - null
+          description: "Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`."
+        hashKey:
+          description: "Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address."
+          oneOf:
+          - $ref: "#/components/schemas/HashKeyPatch"
+          - type: "null"
+        panicThreshold:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
+        preferZone:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`."
+        slowStart:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1h"
+          description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
+        stickyCookie:
+          description: "Cookie that pins a client to one node or region. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/StickyCookiePatch"
+          - type: "null"
+        regions:
+          description: "Preference among regions. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/RegionPreferencePatch"
+          - type: "null"
+      description: "A merge patch of `Balancing`. `null` resets a field."
+    CacheSettings:
+      type: "object"
+      properties:
+        staleIfError:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "168h"
+          description: "Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`."
+      description: "The response cache settings, which apply unless a response specifies otherwise."
+    CacheSettingsPatch:
+      type: "object"
+      properties:
+        staleIfError:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "168h"
+          description: "Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`."
+      description: "A merge patch of `CacheSettings`. `null` resets a field."
+    CertificateCheck:
+      type: "object"
+      properties:
+        degradedBefore:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "3650d"
+          description: "Remaining certificate lifetime below which the check is degraded. Disabled by default."
+        failedBefore:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "3650d"
+          description: "Remaining certificate lifetime below which the check fails. Disabled by default."
+      description: "Expiry thresholds for a node's certificate."
+    CertificateCheckPatch:
+      type: "object"
+      properties:
+        degradedBefore:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "3650d"
+          description: "Remaining certificate lifetime below which the check is degraded. Disabled by default."
+        failedBefore:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "3650d"
+          description: "Remaining certificate lifetime below which the check fails. Disabled by default."
+      description: "A merge patch of `CertificateCheck`. `null` resets a field."
+    ClusterPatch:
+      oneOf:
+      - $ref: "#/components/schemas/HttpClusterPatch"
+      - $ref: "#/components/schemas/WebhookClusterPatch"
+      - $ref: "#/components/schemas/PostgresClusterPatch"
+      discriminator:
+        propertyName: "type"
+        mapping:
+          HTTP: "#/components/schemas/HttpClusterPatch"
+          WEBHOOK: "#/components/schemas/WebhookClusterPatch"
+          POSTGRESQL: "#/components/schemas/PostgresClusterPatch"
+      x-default-type: "HTTP"
+      description: "A merge patch of `ClusterSpec`. `null` resets a field."
+    ClusterPrimaryPause:
+      type: "object"
+      properties:
+        by:
+          type: "string"
+          description: "User who paused failover."
+        reason:
+          type: "string"
+          description: "Reason given for the pause."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the pause."
+      description: "Who paused automatic failover, and why."
+    ClusterSparesActivation:
+      type: "object"
+      properties:
+        spare:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID of the spare."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Activation time."
+        replacedNode:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node that the spare replaces, if any."
+      description: "The activation of a spare."
+    ClusterSpec:
+      oneOf:
+      - $ref: "#/components/schemas/HttpClusterSpec"
+      - $ref: "#/components/schemas/WebhookClusterSpec"
+      - $ref: "#/components/schemas/PostgresClusterSpec"
+      discriminator:
+        propertyName: "type"
+        mapping:
+          HTTP: "#/components/schemas/HttpClusterSpec"
+          WEBHOOK: "#/components/schemas/WebhookClusterSpec"
+          POSTGRESQL: "#/components/schemas/PostgresClusterSpec"
+      x-default-type: "HTTP"
+      description: "The desired state of a cluster."
+    ClusterStatus:
+      type: "object"
+      properties:
+        observedVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The version from which this status was computed; gateways and agents apply it later."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`READY`: whether a healthy node receives traffic, which in an active-passive cluster must be the primary. `HEALTHY`: whether every enabled node is healthy."
+        redundancy:
+          type: "string"
+          enum:
+          - "ACTIVE_ACTIVE"
+          - "ACTIVE_PASSIVE"
+          - "N_PLUS_ONE"
+          description: "How the cluster survives the loss of a node, which follows from its type and its spares."
+        nodes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/NodeView"
+          description: "All nodes, including those that an application or Kubernetes discovery manages."
+        primary:
+          $ref: "#/components/schemas/PrimaryView"
+          description: "The primary of an active-passive cluster, once it is known."
+      description: "The observed state of a cluster."
+    ClusterView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The ID of the cluster."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The revision of the last change, for use in `If-Match`."
+        spec:
+          $ref: "#/components/schemas/ClusterSpec"
+          description: "The declaration, which `PUT` accepts unchanged; secrets are masked."
+        status:
+          $ref: "#/components/schemas/ClusterStatus"
+          description: "The observed state."
+      description: "A cluster and the state of its nodes and its primary."
+    CommandResponse:
+      type: "object"
+      properties:
+        fencingToken:
+          $ref: "#/components/schemas/FencingToken"
+          description: "Fencing token of the command."
+        outcome:
+          type: "string"
+          enum:
+          - "IN_PROGRESS"
+          - "DONE"
+          - "FAILED"
+          - "SUPERSEDED"
+          description: "Command status."
+        detail:
+          type: "string"
+          description: "Human-readable result or error."
+        retainedDirectory:
+          type: "string"
+          description: "Location of the data directory that a rewind or clone replaced."
+        report:
+          $ref: "#/components/schemas/AgentReport"
+          description: "Node state after the command. Absent when nested in a report."
+      description: "An agent's response to a command."
+    Condition:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          description: "The aspect, such as `READY`; unique among the conditions of a resource."
+        status:
+          type: "string"
+          enum:
+          - "TRUE"
+          - "FALSE"
+          - "UNKNOWN"
+          description: "Whether the aspect holds; `UNKNOWN` if the evidence is missing or stale."
+        reason:
+          type: "string"
+          description: "The cause of the status as a constant for programs, such as `NODES_UNHEALTHY`."
+        message:
+          type: "string"
+          description: "The cause of the status for people."
+      description: "One aspect of the state of a resource, in the style of the Kubernetes API conventions."
+    ConfirmRequest:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node that was restarted. Required if several are waiting; recommended so that a retry cannot confirm the next node."
+        step:
+          type: "string"
+          minLength: 1
+          maxLength: 200
+          description: "ID of the waiting step, such as an approval of a DR plan. An alternative to `node`."
+      description: "Confirms a manual restart or an approval step."
+    ConsistencyCheck:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
+          maxLength: 63
+          description: "Name, unique within the cluster."
+        database:
+          type: "string"
+          maxLength: 63
+          description: "Database in which the query runs."
+        sql:
+          type: "string"
+          pattern: "^(?:\\s*([Ss][Ee][Ll][Ee][Cc][Tt]|[Ww][Ii][Tt][Hh])\\b[^;]*)$"
+          maxLength: 2000
+          description: "One SELECT, without a semicolon, that returns one row. Runs read-only with the privileges of `pg_read_all_data`."
+      required:
+      - "database"
+      - "name"
+      - "sql"
+      description: "A query that must return the same result on the primary and its standbys."
+    ConsistencyCheckResult:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "Name of the consistency check."
+        outcome:
+          type: "string"
+          enum:
+          - "SAME"
+          - "DIFFERENT"
+          - "UNDECIDED"
+          - "FAILED"
+          description: "Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming."
+        standby:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Standby compared with the primary."
+        onPrimary:
+          type: "string"
+          description: "Last query result on the primary."
+        onStandby:
+          type: "string"
+          description: "Last query result on the standby."
+        detail:
+          type: "string"
+          description: "Reason that the check failed or was undecided."
+      description: "The result of one consistency check."
+    Container:
+      type: "object"
+      properties:
+        image:
+          type: "string"
+          pattern: "^\\S*$"
+          maxLength: 500
+          description: "Image reference with a tag or digest."
+        port:
+          type: "integer"
+          format: "int32"
+          maximum: 65535
+          minimum: 1
+          description: "Port on which the container listens."
+        cpu:
+          type: "string"
+          pattern: "^(?:[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)$"
+          description: "CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none."
+        memory:
+          type: "string"
+          pattern: "^(?:[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)$"
+          description: "Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit."
+      required:
+      - "image"
+      - "port"
+      description: "A release packaged as a container for Kubernetes."
+    CorsPolicy:
+      type: "object"
+      properties:
+        allowedOrigins:
+          type: "array"
+          items:
+            type: "string"
+            pattern: "^(?:\\*|[a-z][a-z0-9+.-]{0,31}://((\\*\\.)?[a-z0-9._-]{1,253}|\\[[0-9a-f:]{2,39}\\])(:[0-9]{1,5})?)$"
+          minItems: 1
+          maxItems: 64
+          description: "Origins such as `https://shop.example` or `https://*.shop.example`, or `*` for any."
+        allowedMethods:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            pattern: "^(?:\\*|[A-Z-]{1,32})$"
+          minItems: 1
+          maxItems: 64
+          description: "Methods, or `*` for any. Defaults to GET, HEAD and POST."
+        allowedHeaders:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            pattern: "^(?:\\*|[A-Za-z0-9._-]{1,128})$"
+          maxItems: 64
+          description: "Request headers that scripts may set. Defaults to `*`."
+        exposedHeaders:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            pattern: "^(?:\\*|[A-Za-z0-9._-]{1,128})$"
+          maxItems: 64
+          description: "Additional response headers that scripts may read. Defaults to none."
+        allowCredentials:
+          type: "boolean"
+          description: "Whether requests may carry cookies. Defaults to false."
+        maxAge:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "How long browsers may cache a preflight response. Defaults to 30m."
+      required:
+      - "allowedOrigins"
+      description: "The cross-origin requests that a route allows (Fetch Standard, \"CORS protocol\")."
+    DataLossExposure:
+      type: "object"
+      properties:
+        leaseRemaining:
+          type: "string"
+          example: "500ms"
+          description: "Remaining lease time. Absent if the node needs no lease."
+        lastKnownLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last known end of the cluster's WAL: the node's own if it was the primary, otherwise as last reported by its upstream. Absent if unknown."
+        divergedWal:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DivergedWal"
+          description: "Recent ranges of diverged WAL, oldest first."
+        drift:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Drift"
+          description: "Recent changes to the node that Holdfast did not make, oldest first. Covers only the time since the agent started."
+        conditions:
+          $ref: "#/components/schemas/NodeConditions"
+          description: "Conditions that affect failover and that health checks do not see."
+      description: "A node's report on writes that other nodes may lack, and on how long it may continue to accept writes."
+    DegradeRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          maxLength: 1000
+          description: "Reason, recorded in the journal."
+      required:
+      - "reason"
+      description: "A request to acknowledge commits without a standby."
+    DeploymentActionRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          minLength: 1
+          maxLength: 1000
+          description: "Reason, recorded in the journal."
+      description: "The request body of an action on a deployment."
+    DeploymentRequest:
+      type: "object"
+      properties:
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Application ID."
+        release:
+          $ref: "#/components/schemas/Release"
+          description: "Release to deploy. Set either this or `redeploy`."
+        redeploy:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "ID of an earlier deployment whose release is deployed again."
+        rollout:
+          $ref: "#/components/schemas/RolloutPlan"
+          description: "Rollout plan for this deployment only. Defaults to the application's plan."
+      required:
+      - "application"
+      description: "A request to start a deployment."
+    DeploymentView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Deployment ID."
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Application ID."
+        release:
+          $ref: "#/components/schemas/Release"
+          description: "Release being deployed."
+        rollout:
+          $ref: "#/components/schemas/RolloutPlan"
+          description: "Rollout plan in effect."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "PAUSED"
+          - "HALTED"
+          - "ROLLING_BACK"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "ABORTED"
+          description: "Overall state. `HALTED` waits for an operator after a region failed; `ROLLING_BACK` is a rollback in progress."
+        regions:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/DeploymentViewRegionProgress"
+          description: "Progress by region ID."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        outcome:
+          type: "string"
+          description: "Explanation of the state. Absent while the deployment runs normally."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+      description: "The API representation of a deployment."
+    DeploymentViewRegionProgress:
+      type: "object"
+      properties:
+        phase:
+          type: "string"
+          enum:
+          - "WAITING"
+          - "DEPLOYING"
+          - "AWAITING_SCALE_DOWN"
+          - "DONE"
+          - "ROLLING_BACK"
+          - "ROLLED_BACK"
+          description: "The phase of the region."
+        previousRelease:
+          type: "integer"
+          format: "int64"
+          description: "The number of the deployment that the region ran before; absent if there was none."
+        step:
+          type: "integer"
+          format: "int32"
+          description: "The current step of the strategy, starting at 0."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "The percentage of the region's traffic on the new release, if the strategy shifts traffic in steps."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "When the phase or step started."
+        ready:
+          type: "integer"
+          format: "int32"
+          description: "The highest number of simultaneously ready instances of the new release, or of the previous release during a rollback."
+        failure:
+          type: "string"
+          description: "The reason for a rollback; absent if nothing failed, including when an operator requested it."
+      description: "The progress of a deployment in one region."
+    DivergedWal:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Epoch in which the diverged WAL was replaced."
+        extent:
+          $ref: "#/components/schemas/DivergedWalExtent"
+          description: "Range of the diverged WAL, if known."
+        retainedDirectory:
+          type: "string"
+          description: "Directory on the node that holds the old data while the agent retains it."
+        rejoinMethod:
+          type: "string"
+          description: "Whether the node was rewound or cloned, and why. Absent until the WAL has been replaced."
+      description: "The WAL that a server had beyond the point at which the new timeline forked."
+    DivergedWalExtent:
+      type: "object"
+      properties:
+        from:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which the histories diverged."
+        end:
+          type: "string"
+          example: "16/B374D848"
+          description: "End LSN of the last complete record."
+        transactions:
+          type: "integer"
+          format: "int64"
+          description: "Number of commits in the range, acknowledged or not."
+      description: "A range of WAL."
+    DnsCheck:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          pattern: "^[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?$"
+          maxLength: 253
+          description: "Fully qualified name to query."
+        recordType:
+          type: "string"
+          enum:
+          - "A"
+          - "AAAA"
+          - "CNAME"
+          - "MX"
+          - "NS"
+          - "PTR"
+          - "SOA"
+          - "SRV"
+          - "TXT"
+          description: "Record type that the response must contain. Defaults to `A`."
+      required:
+      - "name"
+      description: "The query of a DNS check."
+    DnsCheckPatch:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+          pattern: "^[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?$"
+          maxLength: 253
+          description: "Fully qualified name to query."
+        recordType:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "A"
+          - "AAAA"
+          - "CNAME"
+          - "MX"
+          - "NS"
+          - "PTR"
+          - "SOA"
+          - "SRV"
+          - "TXT"
+          - null
+          description: "Record type that the response must contain. Defaults to `A`."
+      description: "A merge patch of `DnsCheck`. `null` resets a field."
+    DrPlanReadiness:
+      type: "object"
+      properties:
+        status:
+          type: "string"
+          enum:
+          - "READY"
+          - "AT_RISK"
+          - "UNKNOWN"
+          - "NOT_READY"
+          description: "Worst status of the checks. `UNKNOWN` means that a query failed."
+        assessedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the assessment."
+        checks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrPlanReadinessCheck"
+          description: "Checks of the steps. Waits, approvals and HTTP calls have none."
+      description: "Whether a plan could be expected to succeed now."
+    DrPlanReadinessCheck:
+      type: "object"
+      properties:
+        step:
+          type: "string"
+          description: "Step ID."
+        type:
+          type: "string"
+          enum:
+          - "REFERENCES"
+          - "CAPACITY"
+          - "LAG"
+          - "BACKUP_AGE"
+          - "FAILOVER"
+          description: "What was checked."
+        status:
+          type: "string"
+          enum:
+          - "READY"
+          - "AT_RISK"
+          - "UNKNOWN"
+          - "NOT_READY"
+          description: "Result of the check."
+        detail:
+          type: "string"
+          description: "Evidence for the result."
+      description: "The result of one check of one step."
+    DrPlanSpec:
+      type: "object"
+      properties:
+        description:
+          type: "string"
+          maxLength: 1000
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          description: "What the plan recovers from."
+        objectives:
+          $ref: "#/components/schemas/DrPlanSpecObjectives"
+          description: "Targets that drills are measured against."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrStep"
+          minItems: 1
+          maxItems: 100
+          description: "Steps of the recovery."
+        drills:
+          $ref: "#/components/schemas/DrillSettings"
+          description: "Limits and schedules of drills."
+      required:
+      - "objectives"
+      - "steps"
+      description: "The steps that recover from a disaster, and the objectives that they must meet."
+    DrPlanSpecObjectives:
+      type: "object"
+      properties:
+        rto:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "30d"
+          description: "Recovery time objective, which is how long the plan may take."
+        rpo:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "30d"
+          description: "Recovery point objective, which is the period of acknowledged writes that may be lost."
+        backupAge:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "366d"
+          description: "Age of the newest backup above which a restore step is at risk. Defaults to `48h`."
+      required:
+      - "rpo"
+      - "rto"
+      description: "The targets of a recovery."
+    DrPlanStatus:
+      type: "object"
+      properties:
+        observedVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The version that has been assessed; absent until the current version has been."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`READY`: whether the plan can be expected to meet its objectives. The reason is the worst status of its checks, or `NOT_ASSESSED`."
+      description: "The result of the periodic assessment of a DR plan."
+    DrPlanView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "lose-eu"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The ID of the DR plan."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The revision of the last change, for use in `If-Match`."
+        spec:
+          $ref: "#/components/schemas/DrPlanSpec"
+          description: "The declaration, which `PUT` accepts unchanged; secrets are masked."
+        status:
+          $ref: "#/components/schemas/DrPlanStatus"
+          description: "The observed state."
+      description: "A DR plan and its readiness."
+    DrStep:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Step ID, unique within the plan. Set exactly one of the fields from `switchover` to `approval` with it."
+        dependsOn:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            maxLength: 100
+            minLength: 0
+          maxItems: 100
+          description: "IDs of the steps that must succeed first. Defaults to the preceding step."
+        timeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "7d"
+          description: "Limit for one attempt. The default depends on the kind of step."
+        retries:
+          type: "integer"
+          format: "int32"
+          maximum: 10
+          minimum: 0
+          description: "How often a failed attempt is repeated. Defaults to 0."
+        switchover:
+          $ref: "#/components/schemas/DrStepPromotion"
+          description: "Moves a healthy primary without data loss."
+        failover:
+          $ref: "#/components/schemas/DrStepPromotion"
+          description: "Replaces a primary regardless of its health."
+        evacuation:
+          $ref: "#/components/schemas/DrStepEvacuation"
+          description: "Evacuates a region, or waits for its evacuation in progress."
+        routingControl:
+          $ref: "#/components/schemas/DrStepRouting"
+          description: "Sets a routing control."
+        scale:
+          $ref: "#/components/schemas/DrStepScale"
+          description: "Scales an application in one region, and waits until that many nodes are healthy."
+        restore:
+          $ref: "#/components/schemas/DrStepRestore"
+          description: "Restores a cluster from a backup. Drills restore into a scratch instance instead."
+        http:
+          $ref: "#/components/schemas/DrStepHttpCall"
+          description: "Sends a POST request at least once, always with the same `Idempotency-Key`, and expects a 2xx status."
+        wait:
+          type: "string"
+          example: "500ms"
+          description: "Waits for this duration, at most `24h`."
+        approval:
+          $ref: "#/components/schemas/DrStepApproval"
+          description: "Waits until an operator confirms the step."
+      required:
+      - "id"
+      description: "One step of a DR plan."
+    DrStepApproval:
+      type: "object"
+      properties:
+        message:
+          type: "string"
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          maxLength: 1000
+          description: "What the operator should check or decide."
+      required:
+      - "message"
+      description: "Waits until an operator confirms the step."
+    DrStepEvacuation:
+      type: "object"
+      properties:
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region to evacuate."
+        stages:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "integer"
+            format: "int32"
+            maximum: 100
+            minimum: 1
+          minItems: 1
+          maxItems: 20
+          description: "Cumulative percentage of traffic moved after each stage, ending at 100. Defaults to 10, 25, 50, 100."
+        hold:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1d"
+          description: "How long each stage must be healthy. Defaults to `1m`."
+        movePrimaries:
+          type: "boolean"
+          description: "Whether primaries are switched over to other regions. Defaults to `true`."
+      required:
+      - "region"
+      description: "Evacuates a region."
+    DrStepHttpCall:
+      type: "object"
+      properties:
+        url:
+          type: "string"
+          pattern: "^https?://[\\x21-\\x7e]+$"
+          maxLength: 2048
+          description: "HTTP or HTTPS URL without user, password or query."
+        body:
+          type:
+          - "object"
+          - "null"
+          additionalProperties: {}
+          maxProperties: 100
+          description: "JSON object to send. Defaults to one with the fields `plan`, `step`, `operation` and `drill`."
+        authorization:
+          type: "string"
+          example: "secret-file:shop/token"
+          description: "Value of the `Authorization` header. Shown as `***`; send `***` to retain it."
+        skipInDrills:
+          type: "boolean"
+          description: "Whether live drills omit the call. Defaults to `false`."
+      required:
+      - "url"
+      description: "Sends a POST request."
+    DrStepPromotion:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Active-passive cluster whose primary is replaced."
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node to promote. The step does nothing if it is already the primary. Defaults to the best standby."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region in which the primary must be. An alternative to `target`."
+        allowDataLoss:
+          type: "boolean"
+          description: "Whether a failover may lose acknowledged writes. Ignored in drills. Defaults to `false`."
+      required:
+      - "cluster"
+      description: "Replaces a primary."
+    DrStepRestore:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster that receives the data."
+        source:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Declared cluster whose backups are read. Defaults to `cluster`."
+        target:
+          $ref: "#/components/schemas/RecoveryTarget"
+          description: "Point to restore to. Defaults to the end of the archive."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node that restores the data and becomes the primary."
+        confirm:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Must repeat `cluster` if existing data is replaced."
+      required:
+      - "cluster"
+      description: "Restores a cluster from a backup."
+    DrStepRouting:
+      type: "object"
+      properties:
+        control:
+          type: "string"
+          example: "eu/shop"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?$"
+          description: "Routing control of a region, or of a cluster in a region."
+        state:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "State to set."
+        share:
+          type: "integer"
+          format: "int32"
+          minimum: 1
+          maximum: 100
+          description: "Percentage of its normal traffic that a region receives while it is on. Defaults to 100."
+      required:
+      - "control"
+      - "state"
+      description: "Sets a routing control."
+    DrStepScale:
+      type: "object"
+      properties:
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Application ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region in which the application is declared."
+        nodes:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Number of instances, or their minimum if the region is autoscaled."
+      required:
+      - "application"
+      - "nodes"
+      - "region"
+      description: "Sets the instance count of an application in a region, and waits until that many nodes are healthy."
+    Drift:
+      type: "object"
+      properties:
+        detectedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the first detection, by the agent's clock. Unique within one run of the agent."
+        description:
+          type: "string"
+          description: "What was found, and what the agent did about it. Contains no secret."
+        weakensDurability:
+          type: "boolean"
+          description: "Whether the primary could acknowledge commits that the synchronous quorum did not have."
+        ongoing:
+          type: "boolean"
+          description: "Whether it was seen within the last 10 seconds."
+      description: "A change to a PostgreSQL node that Holdfast did not make and that affects failover, as detected by the node's agent."
+    DrillReport:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          format: "uuid"
+          description: "Drill ID, which is also the ID of its operation."
+        plan:
+          type: "string"
+          example: "lose-eu"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "DR plan ID."
+        planVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Version of the plan that was drilled."
+        mode:
+          type: "string"
+          enum:
+          - "DRY_RUN"
+          - "SCRATCH"
+          - "LIVE"
+          description: "How much of the plan was carried out."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "ABORTED"
+          - "CANCELLED"
+          description: "How the drill ended, regardless of the objectives. `ABORTED` means that a safety check stopped a live drill."
+        startedBy:
+          type: "string"
+          description: "User or schedule that started it."
+        reason:
+          type: "string"
+          description: "Reason that was given."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        outcome:
+          type: "string"
+          description: "Human-readable result."
+        rto:
+          $ref: "#/components/schemas/DrillReportMeasurement"
+          description: "Recovery time objective and its measurement."
+        rpo:
+          $ref: "#/components/schemas/DrillReportMeasurement"
+          description: "Recovery point objective and its measurement."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DrillReportStep"
+          description: "Steps of the plan, and the safety checks and rollback of a live drill."
+        notes:
+          type: "array"
+          items:
+            type: "string"
+          description: "What a live drill has left changed."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+      description: "The progress or result of a drill."
+    DrillReportMeasurement:
+      type: "object"
+      properties:
+        objective:
+          type: "string"
+          example: "500ms"
+          description: "Declared limit."
+        measured:
+          type: "string"
+          example: "500ms"
+          description: "Measured value; a lower bound if only a part was measured. Absent if nothing was."
+        verdict:
+          type: "string"
+          enum:
+          - "MET"
+          - "MISSED"
+          - "INCONCLUSIVE"
+          description: "Comparison with the objective. `MET` requires that every relevant step was measured."
+        detail:
+          type: "string"
+          description: "What was and was not measured."
+      description: "An objective and its measurement."
+    DrillReportStep:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Step ID."
+        kind:
+          type: "string"
+          description: "Action, such as `switchover`, or `check` if the step was not carried out."
+        state:
+          type: "string"
+          enum:
+          - "PENDING"
+          - "RUNNING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "SKIPPED"
+          description: "State of the step."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start of its last attempt."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End of its last attempt."
+        detail:
+          type: "string"
+          description: "Human-readable progress or result."
+      description: "One step of a drill."
+    DrillRequest:
+      type: "object"
+      properties:
+        plan:
+          type: "string"
+          example: "lose-eu"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "DR plan ID."
+        mode:
+          type: "string"
+          enum:
+          - "DRY_RUN"
+          - "SCRATCH"
+          - "LIVE"
+          description: "`DRY_RUN` only checks the steps, `SCRATCH` also restores into scratch instances, and `LIVE` also carries out the other steps on the real system."
+        reason:
+          type: "string"
+          maxLength: 500
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          description: "Reason, recorded in the report and the journal."
+      required:
+      - "mode"
+      - "plan"
+      description: "A request to start a drill."
+    DrillSettings:
+      type: "object"
+      properties:
+        maxErrorPercent:
+          type: "integer"
+          format: "int32"
+          maximum: 99
+          minimum: 0
+          description: "Percentage of errors in a cluster's responses above which a live drill aborts. Defaults to 5."
+        hold:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "How long a live drill watches the recovered system before it undoes its changes. Defaults to `30s`."
+        schedules:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/DrillSettingsSchedule"
+          maxItems: 3
+          description: "When drills start; at most one schedule per mode."
+      description: "How a plan is drilled."
+    DrillSettingsSchedule:
+      type: "object"
+      properties:
+        mode:
+          type: "string"
+          enum:
+          - "DRY_RUN"
+          - "SCRATCH"
+          - "LIVE"
+          description: "Mode of the drills."
+        cron:
+          type: "string"
+          maxLength: 200
+          description: "Cron expression, such as `0 6 * * *`."
+        timeZone:
+          type: "string"
+          maxLength: 64
+          description: "IANA time zone of the expression. Defaults to `UTC`."
+      required:
+      - "cron"
+      - "mode"
+      description: "When drills of one mode start."
+    Ejection:
+      type: "object"
+      properties:
+        consecutiveFailures:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
+        failurePercent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
+        slowAfter:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1h"
+          description: "Time to response headers above which a request counts toward `failurePercent`. Disabled by default."
+        baseEjectionTime:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1h"
+          description: "Duration of the first ejection, added again for each consecutive one. Defaults to `10s`."
+        maxEjectionTime:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "24h"
+          description: "Maximum duration of an ejection. Defaults to `5m`."
+        maxEjectionPercent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
+      description: "The outlier detection settings, with which a gateway ejects a node independently of health checks."
+    EjectionPatch:
+      type: "object"
+      properties:
+        consecutiveFailures:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
+        failurePercent:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
+        slowAfter:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1h"
+          description: "Time to response headers above which a request counts toward `failurePercent`. Disabled by default."
+        baseEjectionTime:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1h"
+          description: "Duration of the first ejection, added again for each consecutive one. Defaults to `10s`."
+        maxEjectionTime:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "24h"
+          description: "Maximum duration of an ejection. Defaults to `5m`."
+        maxEjectionPercent:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
+      description: "A merge patch of `Ejection`. `null` resets a field."
+    EvacuationImpact:
+      type: "object"
+      properties:
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes expected to serve in the region."
+        requestsPerSecond:
+          type: "number"
+          format: "double"
+          description: "Requests per second that would move to other regions."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "The region's percentage of total traffic, if known."
+        utilization:
+          type: "integer"
+          format: "int32"
+          description: "Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`."
+        overloaded:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Clusters that would exceed their capacity. Gateways reject the requests with the lowest priority first."
+        withoutRedundancy:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Clusters that would have at most one serving node."
+        primaries:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Clusters whose primary is in the region."
+      description: "The estimated effect of losing a region on the other regions."
+    EvacuationPlan:
+      type: "object"
+      properties:
+        stages:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "integer"
+            format: "int32"
+            maximum: 100
+            minimum: 1
+          minItems: 1
+          maxItems: 20
+          description: "Cumulative percentage of traffic moved at each stage, increasing to 100. Defaults to `[10, 25, 50, 100]`."
+        hold:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "1d"
+          description: "Time that each stage must stay healthy. Defaults to `1m`."
+        maxUtilization:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Maximum utilization of the other regions, in percent. A stage that would exceed it waits. Defaults to `85`."
+        movePrimaries:
+          type: "boolean"
+          description: "Whether database primaries switch over to other regions. Defaults to `true`."
+        primaries:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          maxItems: 1000
+          description: "Clusters whose primaries move first, in sequence. Defaults to all, sorted by ID."
+        stabilizationWindow:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "7d"
+          description: "Time that a failed region must stay healthy before automatic failback. Defaults to `10m`."
+      description: "Defines how a region is drained and failed back."
+    EvacuationRequest:
+      type: "object"
+      properties:
+        plan:
+          $ref: "#/components/schemas/EvacuationPlan"
+          description: "Evacuation plan. Omitted fields take their defaults."
+        reason:
+          type: "string"
+          maxLength: 500
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          description: "Reason, recorded in the journal."
+      description: "A request to evacuate a region."
+    EvacuationView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Evacuation ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region ID."
+        cause:
+          type: "string"
+          enum:
+          - "MANUAL"
+          - "FAILURE"
+          description: "`MANUAL` if an operator started it, or `FAILURE` if the region failed. Only the latter fails back automatically."
+        phase:
+          type: "string"
+          enum:
+          - "DRAINING"
+          - "MOVING_PRIMARIES"
+          - "EVACUATED"
+          - "FAILING_BACK"
+          - "ENDED"
+          description: "Current phase. `DRAINING` moves traffic out, `EVACUATED` has moved all of it, and `FAILING_BACK` restores it."
+        moved:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of the region's traffic that is routed elsewhere."
+        paused:
+          type: "boolean"
+          description: "Whether an operator has paused the evacuation."
+        status:
+          type: "string"
+          description: "Human-readable progress or result."
+        remainingPrimaries:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Clusters whose primaries should have left the region, but have not."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the current phase or stage."
+        healthySince:
+          type: "string"
+          format: "date-time"
+          description: "Time since which the evacuated region, or the current stage, has been healthy."
+        impact:
+          $ref: "#/components/schemas/EvacuationImpact"
+          description: "Impact estimated at the start."
+        plan:
+          $ref: "#/components/schemas/EvacuationPlan"
+          description: "Plan in effect."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+      description: "The API representation of an evacuation."
+    ExecutionRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          maxLength: 500
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          description: "Reason, recorded in the journal. Required if the plan has a restore step or allows data loss."
+      description: "A request to execute a DR plan."
+    ExplanationView:
+      type: "object"
+      properties:
+        primary:
+          $ref: "#/components/schemas/PrimaryView"
+          description: "Stored primary state. Absent before bootstrap."
+        phaseDescription:
+          type: "string"
+          description: "Guarantee that holds in the current phase."
+        verdict:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "Observers' verdict on the primary."
+        next:
+          type: "array"
+          items:
+            type: "string"
+          description: "Transitions that would happen now, with reasons."
+        commands:
+          type: "array"
+          items:
+            type: "string"
+          description: "Commands that would be sent now."
+        blockedReason:
+          $ref: "#/components/schemas/Rejection"
+          description: "Reason that the primary is not being replaced despite a fault."
+        automaticFailoverBlockedReason:
+          $ref: "#/components/schemas/Rejection"
+          description: "Reason that automatic failover would not start if the primary failed now. Absent if it would."
+        unreachable:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Error for each unreachable agent, by node ID."
+        nodes:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/AgentReport"
+          description: "Report of each agent, by node ID."
+      description: "What Holdfast would do about a cluster's primary now, and why."
+    FailoverHook:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
+          maxLength: 63
+          description: "Name, unique within the cluster."
+        url:
+          type: "string"
+          pattern: "^https?://[\\x21-\\x7e]+$"
+          maxLength: 2048
+          description: "HTTP or HTTPS URL that receives a POST. Must not contain credentials or a query."
+        when:
+          type: "string"
+          enum:
+          - "BEFORE"
+          - "AFTER"
+          description: "When the hook is called. A switchover waits for `BEFORE` hooks; a failover does not."
+        timeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "Total time allowed, including retries. Defaults to `2s` for `BEFORE`, `10s` for `AFTER`."
+        onFailure:
+          type: "string"
+          enum:
+          - "CONTINUE"
+          - "ABORT"
+          description: "`CONTINUE` records the failure. `ABORT` aborts a switchover, but never a failover. Defaults to `CONTINUE`."
+        authorization:
+          type: "string"
+          example: "secret-file:shop/token"
+          description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
+      required:
+      - "name"
+      - "url"
+      - "when"
+      description: "A webhook that is called with POST when a primary is replaced."
+    FailoverPolicy:
+      type: "object"
+      properties:
+        durability:
+          type: "string"
+          enum:
+          - "QUORUM"
+          - "ASYNC"
+          - "FENCE"
+          description: "`QUORUM` uses synchronous replication. `ASYNC` can lose acknowledged writes. `FENCE` is for webhook clusters only. Defaults to `QUORUM`."
+        synchronousStandbys:
+          type: "integer"
+          format: "int32"
+          maximum: 50
+          minimum: 1
+          description: "Number of standbys that must flush each commit in `QUORUM` durability. The cluster needs at least one more node than this. Defaults to `1`."
+        onCrash:
+          type: "string"
+          enum:
+          - "RESTART"
+          - "FAIL_OVER"
+          description: "Action when the primary's server exits. `FAIL_OVER` falls back to a restart if too few standbys are ready. Defaults to `FAIL_OVER`."
+        maximumLagOnFailover:
+          type: "integer"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag for an automatic failover in `ASYNC` durability, in bytes. Defaults to `1048576`."
+        timing:
+          $ref: "#/components/schemas/FailoverPolicyTiming"
+          description: "Timeouts of the failover phases."
+        flapping:
+          $ref: "#/components/schemas/FailoverPolicyFlapping"
+          description: "Limit on repeated automatic failovers."
+        hooks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/FailoverHook"
+          maxItems: 10
+          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
+        verification:
+          $ref: "#/components/schemas/FailoverPolicyVerification"
+          description: "Consistency checks run after promotion. Defaults to none."
+        onStandbyLoss:
+          type: "string"
+          enum:
+          - "WAIT"
+          - "DEGRADE"
+          description: "What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a standby has caught up. Defaults to `WAIT`."
+        failureDomain:
+          type: "string"
+          enum:
+          - "NODE"
+          - "ZONE"
+          - "REGION"
+          description: "Largest unit whose loss the cluster must survive. With `ZONE` or `REGION`, which require `QUORUM` durability, synchronous standbys are chosen outside that of the primary while one is connected. Defaults to `NODE`."
+      description: "The failover settings of a cluster."
+    FailoverPolicyFlapping:
+      type: "object"
+      properties:
+        limit:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`."
+        window:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "168h"
+          description: "Period over which failovers are counted. Defaults to `1h`."
+      description: "Flap protection: more than `limit` automatic failovers within `window` require an operator's acknowledgment."
+    FailoverPolicyFlappingPatch:
+      type: "object"
+      properties:
+        limit:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`."
+        window:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "168h"
+          description: "Period over which failovers are counted. Defaults to `1h`."
+      description: "A merge patch of `FailoverPolicyFlapping`. `null` resets a field."
+    FailoverPolicyPatch:
+      type: "object"
+      properties:
+        durability:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "QUORUM"
+          - "ASYNC"
+          - "FENCE"
+          - null
+          description: "`QUORUM` uses synchronous replication. `ASYNC` can lose acknowledged writes. `FENCE` is for webhook clusters only. Defaults to `QUORUM`."
+        synchronousStandbys:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 50
+          minimum: 1
+          description: "Number of standbys that must flush each commit in `QUORUM` durability. The cluster needs at least one more node than this. Defaults to `1`."
+        onCrash:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "RESTART"
+          - "FAIL_OVER"
+          - null
+          description: "Action when the primary's server exits. `FAIL_OVER` falls back to a restart if too few standbys are ready. Defaults to `FAIL_OVER`."
+        maximumLagOnFailover:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag for an automatic failover in `ASYNC` durability, in bytes. Defaults to `1048576`."
+        timing:
+          description: "Timeouts of the failover phases."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyTimingPatch"
+          - type: "null"
+        flapping:
+          description: "Limit on repeated automatic failovers."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyFlappingPatch"
+          - type: "null"
+        hooks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/FailoverHook"
+          maxItems: 10
+          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
+        verification:
+          description: "Consistency checks run after promotion. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/FailoverPolicyVerificationPatch"
+          - type: "null"
+        onStandbyLoss:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "WAIT"
+          - "DEGRADE"
+          - null
+          description: "What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a standby has caught up. Defaults to `WAIT`."
+        failureDomain:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "NODE"
+          - "ZONE"
+          - "REGION"
+          - null
+          description: "Largest unit whose loss the cluster must survive. With `ZONE` or `REGION`, which require `QUORUM` durability, synchronous standbys are chosen outside that of the primary while one is connected. Defaults to `NODE`."
+      description: "A merge patch of `FailoverPolicy`. `null` resets a field."
+    FailoverPolicyTiming:
+      type: "object"
+      properties:
+        freshness:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "Maximum age of a usable agent report. Defaults to `1s`."
+        fence:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
+          description: "Time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to `10s`."
+        promote:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
+          description: "Time allowed for the candidate to accept writes. Defaults to `10s`."
+        verify:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
+          description: "Time allowed to write and read back a test row. Defaults to `10s`."
+        recover:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "24h"
+          description: "Time that the failover waits for the remaining nodes to rejoin. Defaults to `5m`."
+        lease:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "10m"
+          description: "Time that an `ASYNC` primary may accept writes without contact with a controller. Defaults to `10s`."
+        leaseMargin:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "Extra wait after the lease expires, to allow for clock drift. Must be shorter than `lease`. Defaults to `1s`."
+        start:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "24h"
+          description: "Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`."
+      description: "The timeouts of a failover."
+    FailoverPolicyTimingPatch:
+      type: "object"
+      properties:
+        freshness:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "Maximum age of a usable agent report. Defaults to `1s`."
+        fence:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
+          description: "Time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to `10s`."
+        promote:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
+          description: "Time allowed for the candidate to accept writes. Defaults to `10s`."
+        verify:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
+          description: "Time allowed to write and read back a test row. Defaults to `10s`."
+        recover:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "24h"
+          description: "Time that the failover waits for the remaining nodes to rejoin. Defaults to `5m`."
+        lease:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "10m"
+          description: "Time that an `ASYNC` primary may accept writes without contact with a controller. Defaults to `10s`."
+        leaseMargin:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "Extra wait after the lease expires, to allow for clock drift. Must be shorter than `lease`. Defaults to `1s`."
+        start:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "24h"
+          description: "Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`."
+      description: "A merge patch of `FailoverPolicyTiming`. `null` resets a field."
+    FailoverPolicyVerification:
+      type: "object"
+      properties:
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ConsistencyCheck"
+          maxItems: 20
+          description: "Queries that must return the same result on the new primary and a standby. Defaults to none."
+        timeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
+      description: "The consistency checks that compare the new primary with a standby once writes are acknowledged again."
+    FailoverPolicyVerificationPatch:
+      type: "object"
+      properties:
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ConsistencyCheck"
+          maxItems: 20
+          description: "Queries that must return the same result on the new primary and a standby. Defaults to none."
+        timeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1m"
+          description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
+      description: "A merge patch of `FailoverPolicyVerification`. `null` resets a field."
+    FailoverReadiness:
+      type: "object"
+      properties:
+        status:
+          type: "string"
+          enum:
+          - "READY"
+          - "AT_RISK"
+          - "NOT_READY"
+          description: "`READY` if an automatic failover would restore writes, `AT_RISK` if it would but there are warnings, otherwise `NOT_READY`."
+        dataLoss:
+          type: "string"
+          enum:
+          - "NONE"
+          - "POSSIBLE"
+          - "UNKNOWN"
+          description: "Acknowledged writes that the loss of the primary would cost. `POSSIBLE` applies to `ASYNC` durability."
+        candidate:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Standby that would most likely be promoted. Absent if there is none."
+        summary:
+          type: "string"
+          description: "Human-readable result."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReadinessCondition"
+          description: "Blocking conditions, followed by warnings."
+        failureDomains:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/SiteLoss"
+          description: "Effect of losing each region and zone that has a node of the cluster, an observer or a store node."
+      description: "Whether an automatic failover would succeed if the primary failed now, and what could be lost."
+    FailoverReadinessCondition:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "STALE_RECORD"
+          - "RESTORE_IN_PROGRESS"
+          - "FAILOVER_IN_PROGRESS"
+          - "PAUSED"
+          - "NO_OBSERVER_QUORUM"
+          - "BACKOFF"
+          - "FLAPPING"
+          - "TOO_FEW_STANDBYS"
+          - "NO_CANDIDATE"
+          - "LAG_ABOVE_MAXIMUM"
+          - "NO_STANDBY_AFTER_FAILOVER"
+          - "STANDBY_MISCONFIGURED"
+          - "PRIMARY_MISCONFIGURED"
+          - "CONNECTIONS_EXHAUSTED"
+          - "AUDIT_FAILED"
+          - "AHEAD_OF_PRIMARY"
+          - "SUBSCRIPTIONS_AT_RISK"
+          - "PRIMARY_UNAVAILABLE"
+          - "PARAMETERS_REJECTED"
+          - "DRIFT"
+          - "COMMAND_FAILING"
+          - "TASK_FAILING"
+          - "UNKNOWN_PROBLEM"
+          - "DURABILITY_WEAKENED"
+          - "FAILURE_DOMAIN_DEGRADED"
+          - "FAILURE_DOMAIN_AT_RISK"
+          - "STORAGE_STALLED"
+          - "STANDBY_UNAVAILABLE"
+          - "REJOIN_FAILING"
+          - "STANDBY_DELAYED"
+          - "REPLAY_BACKLOG"
+          - "DATA_MISSING"
+          - "REPLICATION_SLOT"
+          - "FAILOVER_SLOTS_MISSING"
+          - "PHYSICAL_SLOTS_LOST"
+          - "LOGICAL_SLOTS_LOST"
+          description: "Kind of condition."
+        blocking:
+          type: "boolean"
+          description: "Whether the condition makes the status `NOT_READY`."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Affected node. Absent if the condition concerns the whole cluster."
+        reason:
+          type: "string"
+          description: "Human-readable observation."
+        remedy:
+          type: "string"
+          description: "What an operator can do about it."
+      description: "An obstacle or a warning."
+    FailoverReport:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Failover ID, formed from the cluster ID and the starting epoch, such as `db-failover-2`."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "BLOCKED"
+          - "COMPLETED"
+          - "CONSISTENCY_CHECK_FAILED"
+          - "INTERRUPTED"
+          - "CANCELLED"
+          - "ABORTED"
+          description: "Current state. `CONSISTENCY_CHECK_FAILED` means that the failover completed, but a check differed or failed."
+        kind:
+          type: "string"
+          description: "One of `AUTOMATIC_FAILOVER`, `MANUAL_FAILOVER`, `SWITCHOVER` and `SPARE_ACTIVATION`."
+        operation:
+          type: "string"
+          description: "Human-readable kind and cause."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        allowDataLoss:
+          type: "string"
+          description: "Operator's reason for allowing data loss, whether or not any occurred. Absent unless allowed."
+        formerPrimary:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Previous primary, or the node that a spare replaces."
+        primary:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "New primary or activated spare, once there is one."
+        attempts:
+          type: "integer"
+          format: "int32"
+          description: "Number of candidate selections. More than 1 if a promotion failed."
+        suspectedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time at which the failure was detected. Absent for manual requests."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        dataLossSummary:
+          type: "string"
+          description: "Human-readable data loss, or its upper bound until the former primary rejoins."
+        dataLoss:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReportDataLoss"
+          description: "Measured data loss for each former primary. Empty if no loss was possible."
+        rejoined:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReportRejoinedNode"
+          description: "Replaced nodes that have rejoined, oldest first."
+        verification:
+          $ref: "#/components/schemas/FailoverReportVerification"
+          description: "Results of the checks after promotion."
+        phases:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReportPhase"
+          description: "Phases in chronological order."
+        outage:
+          type: "string"
+          example: "500ms"
+          description: "Time from when the primary was last known to accept writes, or from the operator's request, to the first verified write on the new primary. Absent until then, and for a spare activation."
+        revisions:
+          type: "array"
+          items:
+            type: "integer"
+            format: "int64"
+          description: "Revisions of the related journal events."
+      description: "The report of one failover, switchover or spare activation, derived from the journal."
+    FailoverReportDataLoss:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Former primary."
+        bytes:
+          type: "integer"
+          format: "int64"
+          description: "WAL missing from the new primary, in bytes. Absent if unknown."
+        transactions:
+          type: "integer"
+          format: "int64"
+          description: "Number of commits in that WAL, acknowledged or not. Absent if unknown."
+        retainedDirectory:
+          type: "string"
+          description: "Directory on the node that holds the old data while the agent retains it."
+        foundAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the measurement."
+        message:
+          type: "string"
+          description: "Human-readable summary."
+        revision:
+          type: "integer"
+          format: "int64"
+          description: "Revision of the journal event."
+      description: "The WAL of a former primary that the new primary lacks, measured when the former primary returned."
+    FailoverReportPhase:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "One of `detect`, `fence`, `promote`, `route`, `verify` and `recover`."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        duration:
+          type: "string"
+          example: "500ms"
+          description: "Time from the first event of this phase to that of the next. Absent while the phase is in progress."
+      description: "One phase of a failover."
+    FailoverReportRejoinedNode:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID."
+        rejoinMethod:
+          type: "string"
+          description: "Whether the node resumed streaming, was rewound or was cloned."
+        bytes:
+          type: "integer"
+          format: "int64"
+          description: "WAL that the new primary lacks, in bytes. Absent if it could not be read."
+        transactions:
+          type: "integer"
+          format: "int64"
+          description: "Number of commits in the diverged WAL. In a lossless failover, none of them was acknowledged."
+        retainedDirectory:
+          type: "string"
+          description: "Directory on the node that holds the old data while the agent retains it."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Time at which the node rejoined."
+      description: "A former primary that now follows the new primary."
+    FailoverReportVerification:
+      type: "object"
+      properties:
+        write:
+          type: "string"
+          enum:
+          - "VERIFIED"
+          - "FAILED"
+          description: "Result of the test write through the new primary."
+        checkedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the cluster-wide check, which runs once every reachable node follows the new primary or a check has failed. Absent until then."
+        members:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/MemberState"
+          description: "State of each node at that time."
+        checks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ConsistencyCheckResult"
+          description: "Results of the declared consistency checks."
+      description: "The results of the checks after the promotion."
+    FailoverRequest:
+      type: "object"
+      properties:
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node to promote. Defaults to the best standby."
+        allowDataLoss:
+          type: "boolean"
+          description: "Promotes even if acknowledged writes may be lost. Requires the `admin` scope and a reason. Defaults to `false`."
+        reason:
+          type: "string"
+          maxLength: 1000
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
+          description: "Reason, recorded in the journal."
+        epoch:
+          type: "integer"
+          format: "int64"
+          minimum: 1
+          description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
+      description: "The options of a manual failover."
+    FencingToken:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Counter that increases whenever the primary may change."
+        step:
+          type: "integer"
+          format: "int64"
+          description: "Counter that increases with each change of the primary state, across epochs."
+      description: "The fencing token of a command."
+    FieldError:
+      type: "object"
+      properties:
+        field:
+          type: "string"
+          description: "Field path such as `nodes[2].address`, or the name of a parameter or header."
+        message:
+          type: "string"
+          description: "Rule that the value violates."
+      description: "A validation error for one field."
+    FixedResponse:
+      type: "object"
+      properties:
+        status:
+          type: "integer"
+          format: "int32"
+          maximum: 599
+          minimum: 200
+          description: "HTTP status. Defaults to 503."
+        contentType:
+          type: "string"
+          maxLength: 255
+          description: "Media type of the body. Defaults to `text/html;charset=UTF-8`."
+        body:
+          type: "string"
+          maxLength: 65536
+          description: "Text that is sent in UTF-8. Defaults to none."
+      description: "A response that the gateway sends without a node."
+    FlapDamping:
+      type: "object"
+      properties:
+        limit:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 2
+          description: "Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`."
+        window:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "24h"
+          description: "Period over which transitions are counted. Defaults to `10m`."
+        recoveryPeriod:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "24h"
+          description: "Time for which a damped node must pass every check. Defaults to `5m`."
+      description: "Requires a longer recovery period from a node that fails repeatedly."
+    FlapDampingPatch:
+      type: "object"
+      properties:
+        limit:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 2
+          description: "Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`."
+        window:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "24h"
+          description: "Period over which transitions are counted. Defaults to `10m`."
+        recoveryPeriod:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "24h"
+          description: "Time for which a damped node must pass every check. Defaults to `5m`."
+      description: "A merge patch of `FlapDamping`. `null` resets a field."
+    GatewayClusterView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        outstanding:
+          type: "integer"
+          format: "int32"
+          description: "Number of in-flight requests, including those whose response body is being sent."
+        limit:
+          type: "integer"
+          format: "int32"
+          description: "Current limit on in-flight requests. Absent if unlimited."
+        panic:
+          type: "boolean"
+          description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."
+      description: "The load state of one cluster on one gateway."
+    GatewayNodeView:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID."
+        tableRevision:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of this gateway's routing table."
+        inTable:
+          type: "boolean"
+          description: "Whether the routing table contains the node."
+        takesTraffic:
+          type: "boolean"
+          description: "Whether the routing table allows new requests to the node."
+        outstanding:
+          type: "integer"
+          format: "int32"
+          description: "Number of in-flight requests, including those whose response body is being sent."
+        connections:
+          type: "integer"
+          format: "int32"
+          description: "Number of open connections through TCP listeners."
+        ejectedUntil:
+          type: "string"
+          format: "date-time"
+          description: "End of the node's ejection by this gateway. Absent unless ejected."
+      description: "The state of one node on one gateway."
+    GatewayTrafficView:
+      type: "object"
+      properties:
+        global:
+          type: "boolean"
+          description: "Whether this gateway routes to regional gateways, which count the same requests again."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region of this gateway, if configured."
+        forwarded:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/GatewayTrafficViewForwarded"
+          description: "Request counters by cluster and region since the gateway started."
+        unforwarded:
+          type: "object"
+          additionalProperties:
+            type: "integer"
+            format: "int64"
+          description: "Requests that reached no node since the gateway started, by cluster. None was available or had capacity."
+        distances:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/GatewayTrafficViewDistance"
+          description: "Connection measurements by region."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the gateway. Counters are comparable only between responses with the same value."
+      description: "The traffic that one gateway has forwarded to each cluster and region, and its network latency to the regions."
+    GatewayTrafficViewDistance:
+      type: "object"
+      properties:
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region ID."
+        latency:
+          type: "string"
+          example: "500ms"
+          description: "Time to connect. Absent without a recent connection."
+        lossPercent:
+          type: "number"
+          format: "double"
+          description: "Percentage of connection attempts that failed."
+      description: "Connection latency and loss from the gateway to one region."
+    GatewayTrafficViewForwarded:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Destination region."
+        responses:
+          type: "integer"
+          format: "int64"
+          description: "Cumulative number of completed attempts, including those without a response."
+        errors:
+          type: "integer"
+          format: "int64"
+          description: "Cumulative number of attempts with a 5xx status or no response."
+        totalLatency:
+          type: "string"
+          example: "500ms"
+          description: "Cumulative response time of all attempts."
+      description: "Request counters for one cluster in one region."
+    GcsBucket:
+      type: "object"
+      properties:
+        bucket:
+          type: "string"
+          pattern: "^[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]$"
+          description: "Name of an existing bucket."
+        path:
+          type: "string"
+          pattern: "^(?:/|(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
+          maxLength: 500
+          description: "Prefix of all objects. Defaults to `/holdfast`."
+        serviceAccountKey:
+          type: "string"
+          example: "secret-file:shop/token"
+          description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
+      required:
+      - "bucket"
+      description: "A bucket in Google Cloud Storage."
+    GcsBucketPatch:
+      type: "object"
+      properties:
+        bucket:
+          type:
+          - "string"
+          - "null"
+          pattern: "^[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]$"
+          description: "Name of an existing bucket."
+        path:
+          type:
+          - "string"
+          - "null"
+          pattern: "^(?:/|(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
+          maxLength: 500
+          description: "Prefix of all objects. Defaults to `/holdfast`."
+        serviceAccountKey:
+          type:
+          - "string"
+          - "null"
+          example: "secret-file:shop/token"
+          description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
+      description: "A merge patch of `GcsBucket`. `null` resets a field."
+    GrpcCheck:
+      type: "object"
+      properties:
+        service:
+          type: "string"
+          pattern: "^[\\x21-\\x7e]*$"
+          maxLength: 500
+          description: "Service name to check. Defaults to empty, which checks the whole server."
+        tls:
+          type: "boolean"
+          description: "Whether to connect with TLS. Defaults to `false`."
+      description: "The settings of a gRPC check."
+    GrpcCheckPatch:
+      type: "object"
+      properties:
+        service:
+          type:
+          - "string"
+          - "null"
+          pattern: "^[\\x21-\\x7e]*$"
+          maxLength: 500
+          description: "Service name to check. Defaults to empty, which checks the whole server."
+        tls:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether to connect with TLS. Defaults to `false`."
+      description: "A merge patch of `GrpcCheck`. `null` resets a field."
+    HashKey:
+      type: "object"
+      properties:
+        header:
+          type: "string"
+          maxLength: 100
+          pattern: "^(?:[A-Za-z0-9!#$%&'*+.^_`|~-]+)$"
+          description: "Name of the header to hash. Requests without it use the client address."
+        cookie:
+          type: "string"
+          maxLength: 100
+          pattern: "^(?:[A-Za-z0-9!#$%&'*+.^_`|~-]+)$"
+          description: "Name of the cookie to hash. Requests without it use the client address."
+      description: "The request attribute for consistent hashing."
+    HashKeyPatch:
+      type: "object"
+      properties:
+        header:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          pattern: "^(?:[A-Za-z0-9!#$%&'*+.^_`|~-]+)$"
+          description: "Name of the header to hash. Requests without it use the client address."
+        cookie:
+          type:
+          - "string"
+          - "null"
+          maxLength: 100
+          pattern: "^(?:[A-Za-z0-9!#$%&'*+.^_`|~-]+)$"
+          description: "Name of the cookie to hash. Requests without it use the client address."
+      description: "A merge patch of `HashKey`. `null` resets a field."
+    HealthCheck:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "HTTP"
+          - "HTTPS"
+          - "TCP"
+          - "TLS"
+          - "POSTGRESQL"
+          - "GRPC"
+          - "REDIS"
+          - "DNS"
+          - "HEARTBEAT"
+          description: "Check protocol. Defaults to `HTTP`, or `POSTGRESQL` in a PostgreSQL cluster that omits the whole check."
+        path:
+          type: "string"
+          maxLength: 2048
+          pattern: "^/[\\x21-\\x7e]*$"
+          description: "Request path of HTTP and HTTPS checks. Defaults to `/`."
+        expectedStatus:
+          type: "string"
+          maxLength: 200
+          pattern: "^[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*$"
+          description: "Successful status codes and ranges, such as `200,301-302`. Defaults to `200-299`."
+        port:
+          type: "integer"
+          format: "int32"
+          minimum: 1
+          maximum: 65535
+          description: "Port to check. Defaults to the node's port."
+        tlsVerify:
+          type: "boolean"
+          description: "Whether checks over TLS verify the certificate. Defaults to `true`."
+        interval:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
+          description: "Time between checks of a healthy node, at least `50ms`. Defaults to `1s`."
+        fastInterval:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
+          description: "Time between checks after a failure, at most `interval`. Defaults to `interval`, or `250ms` for `POSTGRESQL` where `interval` and `timeout` allow."
+        timeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1m"
+          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
+        rise:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. At startup, one success is sufficient. Defaults to `2`."
+        fall:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of consecutive failures for an opinion to become `DOWN`. Defaults to `3`."
+        jitter:
+          type: "number"
+          format: "double"
+          maximum: 0.5
+          minimum: 0.0
+          description: "Fraction of the interval by which a check may run early. Defaults to `0.1`."
+        degradedAfter:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1m"
+          description: "Response time above which a successful check is degraded. Disabled by default."
+        authorization:
+          type: "string"
+          example: "secret-file:shop/token"
+          description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
+        http:
+          $ref: "#/components/schemas/HttpCheck"
+          description: "Options for `HTTP` and `HTTPS` checks."
+        tcp:
+          $ref: "#/components/schemas/TcpCheck"
+          description: "Options for `TCP` and `TLS` checks."
+        certificate:
+          $ref: "#/components/schemas/CertificateCheck"
+          description: "Certificate expiry thresholds for checks over TLS."
+        grpc:
+          $ref: "#/components/schemas/GrpcCheck"
+          description: "Options for `GRPC` checks."
+        redis:
+          $ref: "#/components/schemas/RedisCheck"
+          description: "Options for `REDIS` checks."
+        dns:
+          $ref: "#/components/schemas/DnsCheck"
+          description: "Query of `DNS` checks. Required for that type."
+        heartbeat:
+          $ref: "#/components/schemas/HeartbeatCheck"
+          description: "Options for `HEARTBEAT` checks."
+        flapDamping:
+          $ref: "#/components/schemas/FlapDamping"
+          description: "Delays the recovery of a node that fails repeatedly. Disabled by default."
+        dependsOn:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          maxItems: 20
+          description: "Clusters that the nodes depend on. While one is down, only refused connections count as failed checks. Defaults to none."
+        serverName:
+          type: "string"
+          maxLength: 253
+          pattern: "^([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$"
+          description: "Name used for SNI, certificate verification and the `Host` header over TLS. Defaults to the node's host, with `tls.serverName` for the handshake if set."
+        postgresql:
+          $ref: "#/components/schemas/PostgresCheck"
+          description: "SQL options for `POSTGRESQL` checks. Defaults to none, which requires no credentials."
+        regions:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            $ref: "#/components/schemas/RegionalCheck"
+          maxProperties: 100
+          description: "Overrides by region ID. Defaults to none."
+      description: "Defines how the observers check each node of a cluster."
+    HealthCheckPatch:
+      type: "object"
+      properties:
+        type:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "HTTP"
+          - "HTTPS"
+          - "TCP"
+          - "TLS"
+          - "POSTGRESQL"
+          - "GRPC"
+          - "REDIS"
+          - "DNS"
+          - "HEARTBEAT"
+          - null
+          description: "Check protocol. Defaults to `HTTP`, or `POSTGRESQL` in a PostgreSQL cluster that omits the whole check."
+        path:
+          type:
+          - "string"
+          - "null"
+          maxLength: 2048
+          pattern: "^/[\\x21-\\x7e]*$"
+          description: "Request path of HTTP and HTTPS checks. Defaults to `/`."
+        expectedStatus:
+          type:
+          - "string"
+          - "null"
+          maxLength: 200
+          pattern: "^[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*$"
+          description: "Successful status codes and ranges, such as `200,301-302`. Defaults to `200-299`."
+        port:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          minimum: 1
+          maximum: 65535
+          description: "Port to check. Defaults to the node's port."
+        tlsVerify:
+          type:
+          - "boolean"
+          - "null"
+          description: "Whether checks over TLS verify the certificate. Defaults to `true`."
+        interval:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
+          description: "Time between checks of a healthy node, at least `50ms`. Defaults to `1s`."
+        fastInterval:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
+          description: "Time between checks after a failure, at most `interval`. Defaults to `interval`, or `250ms` for `POSTGRESQL` where `interval` and `timeout` allow."
+        timeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1m"
+          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
+        rise:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. At startup, one success is sufficient. Defaults to `2`."
+        fall:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of consecutive failures for an opinion to become `DOWN`. Defaults to `3`."
+        jitter:
+          type:
+          - "number"
+          - "null"
+          format: "double"
+          maximum: 0.5
+          minimum: 0.0
+          description: "Fraction of the interval by which a check may run early. Defaults to `0.1`."
+        degradedAfter:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1m"
+          description: "Response time above which a successful check is degraded. Disabled by default."
+        authorization:
+          type:
+          - "string"
+          - "null"
+          example: "secret-file:shop/token"
+          description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
+        http:
+          description: "Options for `HTTP` and `HTTPS` checks."
+          oneOf:
+          - $ref: "#/components/schemas/HttpCheckPatch"
+          - type: "null"
+        tcp:
+          description: "Options for `TCP` and `TLS` checks."
+          oneOf:
+          - $ref: "#/components/schemas/TcpCheckPatch"
+          - type: "null"
+        certificate:
+          description: "Certificate expiry thresholds for checks over TLS."
+          oneOf:
+          - $ref: "#/components/schemas/CertificateCheckPatch"
+          - type: "null"
+        grpc:
+          description: "Options for `GRPC` checks."
+          oneOf:
+          - $ref: "#/components/schemas/GrpcCheckPatch"
+          - type: "null"
+        redis:
+          description: "Options for `REDIS` checks."
+          oneOf:
+          - $ref: "#/components/schemas/RedisCheckPatch"
+          - type: "null"
+        dns:
+          description: "Query of `DNS` checks. Required for that type."
+          oneOf:
+          - $ref: "#/components/schemas/DnsCheckPatch"
+          - type: "null"
+        heartbeat:
+          description: "Options for `HEARTBEAT` checks."
+          oneOf:
+          - $ref: "#/components/schemas/HeartbeatCheckPatch"
+          - type: "null"
+        flapDamping:
+          description: "Delays the recovery of a node that fails repeatedly. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/FlapDampingPatch"
+          - type: "null"
+        dependsOn:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          maxItems: 20
+          description: "Clusters that the nodes depend on. While one is down, only refused connections count as failed checks. Defaults to none."
+        serverName:
+          type:
+          - "string"
+          - "null"
+          maxLength: 253
+          pattern: "^([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$"
+          description: "Name used for SNI, certificate verification and the `Host` header over TLS. Defaults to the node's host, with `tls.serverName` for the handshake if set."
+        postgresql:
+          description: "SQL options for `POSTGRESQL` checks. Defaults to none, which requires no credentials."
+          oneOf:
+          - $ref: "#/components/schemas/PostgresCheckPatch"
+          - type: "null"
+        regions:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            oneOf:
+            - $ref: "#/components/schemas/RegionalCheckPatch"
+            - type: "null"
+          maxProperties: 100
+          description: "Overrides by region ID. Defaults to none."
+      description: "A merge patch of `HealthCheck`. `null` resets a field."
+    HeartbeatCheck:
+      type: "object"
+      properties:
+        ttl:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "24h"
+          description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
+      description: "The settings of a heartbeat check."
+    HeartbeatCheckPatch:
+      type: "object"
+      properties:
+        ttl:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "24h"
+          description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
+      description: "A merge patch of `HeartbeatCheck`. `null` resets a field."
+    HostSpec:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Host ID. Optional; must match the path."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Zone ID within the region."
+        agent:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the host's agent, as `host:port`."
+        address:
+          type: "string"
+          minLength: 1
+          maxLength: 253
+          description: "Host name or IP address of the instances. Defaults to the agent's host."
+        firstPort:
+          type: "integer"
+          format: "int32"
+          maximum: 65535
+          minimum: 1
+          description: "First of `capacity` consecutive ports assigned to instances. Defaults to `20000`."
+        capacity:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Maximum number of instances. 0 prevents new ones. Defaults to `10`."
+      required:
+      - "agent"
+      - "region"
+      - "zone"
+      description: "The desired state of a machine that runs application instances."
+    HostStatus:
+      type: "object"
+      properties:
+        observedVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The version from which this status was computed."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`HEALTHY`: whether every enabled instance on the host is healthy. It does not show whether the agent is reachable."
+        instances:
+          type: "integer"
+          format: "int32"
+          description: "The number of instances that run, or are about to run, on the host."
+      description: "The observed state of a host."
+    HostView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The ID of the host."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The revision of the last change, for use in `If-Match`."
+        spec:
+          $ref: "#/components/schemas/HostSpec"
+          description: "The declaration, which `PUT` accepts unchanged."
+        status:
+          $ref: "#/components/schemas/HostStatus"
+          description: "The observed state."
+      description: "A host and the state of its instances."
+    HttpCheck:
+      type: "object"
+      properties:
+        method:
+          type: "string"
+          enum:
+          - "GET"
+          - "HEAD"
+          description: "Request method. Defaults to `GET`."
+        headers:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            example: "secret-file:shop/token"
+          maxProperties: 20
+          description: "Request headers, which may include `Host`. The values are shown as `***`. Defaults to none."
+        expectedHeaders:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            maxLength: 4096
+          maxProperties: 20
+          description: "Required response headers and their values. Defaults to none."
+        expectedText:
+          type: "string"
+          minLength: 1
+          maxLength: 4096
+          description: "Text required in the first 64 KiB of the body. Defaults to none."
+        expectedPattern:
+          type: "string"
+          minLength: 1
+          maxLength: 500
+          description: "RE2 expression that must match in the first 64 KiB of the body. Defaults to none."
+        expectedJson:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            maxLength: 4096
+          maxProperties: 20
+          description: "Required values in the body, by the JSONPath of a single value. Numbers and booleans are compared as text. Defaults to none."
+      description: "Additional request settings and response assertions for an HTTP or HTTPS check."
+    HttpCheckPatch:
+      type: "object"
+      properties:
+        method:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "GET"
+          - "HEAD"
+          - null
+          description: "Request method. Defaults to `GET`."
+        headers:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+            example: "secret-file:shop/token"
+          maxProperties: 20
+          description: "Request headers, which may include `Host`. The values are shown as `***`. Defaults to none."
+        expectedHeaders:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+            maxLength: 4096
+          maxProperties: 20
+          description: "Required response headers and their values. Defaults to none."
+        expectedText:
+          type:
+          - "string"
+          - "null"
+          minLength: 1
+          maxLength: 4096
+          description: "Text required in the first 64 KiB of the body. Defaults to none."
+        expectedPattern:
+          type:
+          - "string"
+          - "null"
+          minLength: 1
+          maxLength: 500
+          description: "RE2 expression that must match in the first 64 KiB of the body. Defaults to none."
+        expectedJson:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type:
+            - "string"
+            - "null"
+            maxLength: 4096
+          maxProperties: 20
+          description: "Required values in the body, by the JSONPath of a single value. Numbers and booleans are compared as text. Defaults to none."
+      description: "A merge patch of `HttpCheck`. `null` resets a field."
+    HttpClusterPatch:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "HTTP"
+          default: "HTTP"
+          description: "Selects this type."
+        id:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID. Optional; must match the path."
+        routes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Route"
+          maxItems: 250
+          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
+        protocol:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "HTTP1"
+          - "HTTPS"
+          - "H2C"
+          - "H2"
+          - null
+          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
+        tls:
+          description: "Verification of node certificates when `protocol` is `HTTPS` or `H2`."
+          oneOf:
+          - $ref: "#/components/schemas/NodeTlsPatch"
+          - type: "null"
+        check:
+          description: "Health check. Defaults to an `HTTP` check."
+          oneOf:
+          - $ref: "#/components/schemas/HealthCheckPatch"
+          - type: "null"
+        balancing:
+          description: "Load balancing settings."
+          oneOf:
+          - $ref: "#/components/schemas/BalancingPatch"
+          - type: "null"
+        retries:
+          description: "Retry, hedging and timeout settings."
+          oneOf:
+          - $ref: "#/components/schemas/RetriesPatch"
+          - type: "null"
+        ejection:
+          description: "Outlier detection settings."
+          oneOf:
+          - $ref: "#/components/schemas/EjectionPatch"
+          - type: "null"
+        limits:
+          description: "Concurrency and size limits, applied by each gateway separately."
+          oneOf:
+          - $ref: "#/components/schemas/LimitsPatch"
+          - type: "null"
+        cache:
+          description: "Enables response caching in the gateways. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/CacheSettingsPatch"
+          - type: "null"
+        mirror:
+          description: "Mirrors requests to another cluster. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/MirrorSettingsPatch"
+          - type: "null"
+        drainTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
+        synchronization:
+          description: "Endpoint that must return 200 before a joining node receives traffic. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/SynchronizationHookPatch"
+          - type: "null"
+        restart:
+          description: "Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node."
+          oneOf:
+          - $ref: "#/components/schemas/RestartHookPatch"
+          - type: "null"
+        spares:
+          description: "Makes this an N+1 cluster with spare nodes. Defaults to none, so all nodes serve."
+          oneOf:
+          - $ref: "#/components/schemas/SpareSettingsPatch"
+          - type: "null"
+        publish:
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/PublicationPatch"
+          - type: "null"
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/NodeSpec"
+          maxItems: 5000
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+      description: "A merge patch of `HttpClusterSpec`. `null` resets a field."
+      required:
+      - "type"
+    HttpClusterSpec:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "HTTP"
+          default: "HTTP"
+          description: "Selects this type."
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID. Optional; must match the path."
+        routes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Route"
+          maxItems: 250
+          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
+        protocol:
+          type: "string"
+          enum:
+          - "HTTP1"
+          - "HTTPS"
+          - "H2C"
+          - "H2"
+          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
+        tls:
+          $ref: "#/components/schemas/NodeTls"
+          description: "Verification of node certificates when `protocol` is `HTTPS` or `H2`."
+        check:
+          $ref: "#/components/schemas/HealthCheck"
+          description: "Health check. Defaults to an `HTTP` check."
+        balancing:
+          $ref: "#/components/schemas/Balancing"
+          description: "Load balancing settings."
+        retries:
+          $ref: "#/components/schemas/Retries"
+          description: "Retry, hedging and timeout settings."
+        ejection:
+          $ref: "#/components/schemas/Ejection"
+          description: "Outlier detection settings."
+        limits:
+          $ref: "#/components/schemas/Limits"
+          description: "Concurrency and size limits, applied by each gateway separately."
+        cache:
+          $ref: "#/components/schemas/CacheSettings"
+          description: "Enables response caching in the gateways. Disabled by default."
+        mirror:
+          $ref: "#/components/schemas/MirrorSettings"
+          description: "Mirrors requests to another cluster. Disabled by default."
+        drainTimeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
+        synchronization:
+          $ref: "#/components/schemas/SynchronizationHook"
+          description: "Endpoint that must return 200 before a joining node receives traffic. Defaults to none."
+        restart:
+          $ref: "#/components/schemas/RestartHook"
+          description: "Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node."
+        spares:
+          $ref: "#/components/schemas/SpareSettings"
+          description: "Makes this an N+1 cluster with spare nodes. Defaults to none, so all nodes serve."
+        publish:
+          $ref: "#/components/schemas/Publication"
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/NodeSpec"
+          maxItems: 5000
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+      required:
+      - "type"
+      description: "A cluster of interchangeable HTTP servers, all of which serve unless they are spares."
+    JobProgress:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node that runs the job."
+        phase:
+          type: "string"
+          description: "Human-readable phase."
+        percent:
+          type: "integer"
+          format: "int32"
+          description: "Progress of the phase, from 0 to 100, if known."
+      description: "A job that is running."
+    JournalEventView:
+      type: "object"
+      properties:
+        revision:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Position in the journal. Revisions are consecutive and in commit order."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Time of the event."
+        type:
+          type: "string"
+          description: "Event type. Clients must tolerate types that are not listed."
+          x-extensible-enum:
+          - "REGION_DECLARED"
+          - "REGION_DELETED"
+          - "CLUSTER_DECLARED"
+          - "CLUSTER_DELETED"
+          - "NODE_DECLARED"
+          - "NODE_DELETED"
+          - "NODE_ADMIN_STATE_CHANGED"
+          - "NODE_SYNCHRONIZED"
+          - "NODE_BECAME_HEALTHY"
+          - "NODE_BECAME_DEGRADED"
+          - "NODE_BECAME_UNHEALTHY"
+          - "NODE_HEALTH_BECAME_UNKNOWN"
+          - "OBSERVER_BECAME_ISOLATED"
+          - "OBSERVER_REJOINED"
+          - "OBSERVER_LOST"
+          - "OPERATION_STARTED"
+          - "OPERATION_STEP_STARTED"
+          - "OPERATION_STEP_COMPLETED"
+          - "OPERATION_STEP_FAILED"
+          - "OPERATION_WAITING_FOR_OPERATOR"
+          - "OPERATION_CANCEL_REQUESTED"
+          - "OPERATION_SUCCEEDED"
+          - "OPERATION_FAILED"
+          - "OPERATION_CANCELLED"
+          - "CLUSTER_BOOTSTRAPPED"
+          - "PRIMARY_SUSPECTED"
+          - "PRIMARY_SUSPICION_CLEARED"
+          - "PRIMARY_STOPPED"
+          - "PRIMARY_RESTARTED"
+          - "FAILOVER_STARTED"
+          - "FAILOVER_PROMOTING"
+          - "PRIMARY_CHANGED"
+          - "FAILOVER_VERIFYING"
+          - "FAILOVER_RECOVERING"
+          - "FAILOVER_COMPLETED"
+          - "FAILOVER_CANCELLED"
+          - "FAILOVER_ABORTED"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_REJECTED"
+          - "FAILOVERS_ACKNOWLEDGED"
+          - "FAILOVER_PAUSED"
+          - "FAILOVER_RESUMED"
+          - "SWITCHOVER_SCHEDULED"
+          - "SWITCHOVER_UNSCHEDULED"
+          - "REPLICATION_CHANGED"
+          - "NODE_CLONED"
+          - "ENDPOINTS_PUBLISHED"
+          - "ENDPOINTS_WITHDRAWN"
+          - "PUBLICATION_FAILED"
+          - "PUBLICATION_RECOVERED"
+          - "NODE_CLONE_REQUESTED"
+          - "NODE_RESTART_REQUESTED"
+          - "NODE_RESTARTED"
+          - "NODE_RESTART_ABORTED"
+          - "PARAMETERS_ROLLOUT_STARTED"
+          - "PARAMETERS_ROLLED_OUT"
+          - "PARAMETERS_REJECTED"
+          - "CONFIGURATION_RELOADED"
+          - "DRIFT_DETECTED"
+          - "REPLICATION_SLOT_LOST"
+          - "DURABILITY_RESTORED"
+          - "DURABILITY_DEGRADED"
+          - "READINESS_CHANGED"
+          - "DATA_LOSS_MEASURED"
+          - "FORMER_PRIMARY_REJOINED"
+          - "CONSISTENCY_CHECKED"
+          - "CONSISTENCY_CHECK_FAILED"
+          - "HOOK_CALLED"
+          - "HOOK_FAILED"
+          - "SPARE_ACTIVATED"
+          - "SPARE_RELEASED"
+          - "NODE_REJOINED"
+          - "SPARES_EXHAUSTED"
+          - "SPARES_SUFFICIENT"
+          - "CACHE_PURGED"
+          - "ROUTING_CONTROL_CHANGED"
+          - "SAFETY_RULE_DECLARED"
+          - "SAFETY_RULE_DELETED"
+          - "STANDBY_CATCHING_UP"
+          - "HOST_DECLARED"
+          - "HOST_DELETED"
+          - "APPLICATION_DECLARED"
+          - "APPLICATION_RESUMED"
+          - "APPLICATION_DELETED"
+          - "DEPLOYMENT_STARTED"
+          - "DEPLOYMENT_CHANGED"
+          - "DEPLOYMENT_SUCCEEDED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_ABORTED"
+          - "INSTANCES_CHANGED"
+          - "REGION_FAILED"
+          - "REGION_FAILOVER_SKIPPED"
+          - "EVACUATION_STARTED"
+          - "EVACUATION_CHANGED"
+          - "EVACUATION_ENDED"
+          - "NODES_DISCOVERED"
+          - "POOLERS_PAUSED"
+          - "POOLER_PAUSE_FAILED"
+          - "RESTORE_CUTOVER_STARTED"
+          - "RESTORE_CUTOVER_CANCELED"
+          - "CLUSTER_RESTORED"
         actor:
           type: "string"
           description: "User or service that caused the event."
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Affected region, if any."
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Affected cluster, if any."
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Affected node, if any."
         message:
           type: "string"
@@ -11625,32 +12740,40 @@ components:
         traceId:
           type: "string"
           description: "Trace ID of the request that caused the event."
+      description: "The representation of a journal event in the API and in webhooks."
     Limits:
       type: "object"
       properties:
         nodeRequests:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 1000000
           description: "Maximum in-flight requests per node. A node at its limit is skipped. Unlimited by default."
         clusterRequests:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 1000000
           description: "Maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default."
-        adaptive:
-          type: "boolean"
-          description: "Whether to limit concurrency automatically when requests queue up. Defaults to `false`."
         bodySize:
           type: "integer"
           format: "int64"
+          minimum: 1
           description: "Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting."
         streamIdleTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "24h"
           description: "Time for which a node may send no data during a response before the response is aborted. By default, only `holdfast.gateway.limits.stream-idle-timeout` applies."
         nodeRate:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 1000000
           description: "Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default."
+      description: "Per-gateway limits on request size and on in-flight requests, including response bodies and WebSockets."
     LimitsPatch:
       type: "object"
       properties:
@@ -11659,109 +12782,160 @@ components:
           - "integer"
           - "null"
           format: "int32"
+          minimum: 1
+          maximum: 1000000
           description: "Maximum in-flight requests per node. A node at its limit is skipped. Unlimited by default."
         clusterRequests:
           type:
           - "integer"
           - "null"
           format: "int32"
+          minimum: 1
+          maximum: 1000000
           description: "Maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default."
-        adaptive:
-          type:
-          - "boolean"
-          - "null"
-          description: "Whether to limit concurrency automatically when requests queue up. Defaults to `false`."
         bodySize:
           type:
           - "integer"
           - "null"
           format: "int64"
+          minimum: 1
           description: "Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting."
         streamIdleTimeout:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "24h"
           description: "Time for which a node may send no data during a response before the response is aborted. By default, only `holdfast.gateway.limits.stream-idle-timeout` applies."
         nodeRate:
           type:
           - "integer"
           - "null"
           format: "int32"
+          minimum: 1
+          maximum: 1000000
           description: "Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default."
-    MaintenanceTasks:
+      description: "A merge patch of `Limits`. `null` resets a field."
+    Listeners:
       type: "object"
       properties:
-        clones:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/MaintenanceTasksClone"
-          description: "Pending reinitializations, by node ID."
-        restarts:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/MaintenanceTasksRestart"
-          description: "Latest restart of each node, by node ID, including those that have ended."
-        rollout:
-          $ref: "#/components/schemas/MaintenanceTasksRollout"
-          description: "Progress of applying the declared parameters, if any."
-    MaintenanceTasksClone:
-      type: "object"
-      properties:
-        since:
-          $ref: "#/components/schemas/FencingToken"
-          description: "Fencing token of the request. Earlier clones do not satisfy it."
-        by:
+        readWrite:
+          type: "integer"
+          format: "int32"
+          minimum: 1
+          maximum: 65535
+          description: "Port that routes to the primary. Defaults to none."
+        readOnly:
+          type: "integer"
+          format: "int32"
+          minimum: 1
+          maximum: 65535
+          description: "Port that routes to healthy standbys within `maximumLag`. Defaults to none."
+        holdTimeout:
           type: "string"
-          description: "User who requested the clone."
-        reason:
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "10m"
+          description: "Time that a new connection waits for a primary. Defaults to `30s`."
+        connectTimeout:
           type: "string"
-          description: "Reason given."
-    MaintenanceTasksRestart:
-      type: "object"
-      properties:
-        id:
+          example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1m"
+          description: "Timeout of one connection attempt to a node. Defaults to `1s`."
+        idleTimeout:
           type: "string"
-          description: "Restart ID. A server restarts at most once per ID."
-        by:
-          type: "string"
-          description: "User or service that requested the restart."
-        until:
-          type: "string"
-          format: "date-time"
-          description: "Deadline after which the restart is aborted. Until then, a restarting primary triggers no failover as long as its agent responds."
-        state:
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "168h"
+          description: "Time after which an idle connection is closed. `0s` disables it. Defaults to `0s`."
+        maxConnections:
+          type: "integer"
+          format: "int32"
+          maximum: 100000
+          minimum: 1
+          description: "Maximum connections per gateway, including waiting ones. Defaults to `1000`."
+        maximumLag:
+          type: "integer"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag of a standby for read-only connections, in bytes. Defaults to `16777216`."
+        proxyProtocol:
           type: "string"
           enum:
-          - "REQUESTED"
-          - "DONE"
-          - "ABORTED"
-          description: "`REQUESTED` while the restart is pending, then `DONE` or `ABORTED`."
-        detail:
-          type: "string"
-          description: "Reason that the restart was aborted. Otherwise empty."
-    MaintenanceTasksRollout:
+          - "V1"
+          - "V2"
+          description: "PROXY protocol version sent to the nodes. Disabled by default."
+      description: "The TCP ports on every gateway that route to a PostgreSQL cluster."
+    ListenersPatch:
       type: "object"
       properties:
-        digest:
-          type: "string"
-          description: "Digest of the declared parameters."
-        names:
-          type: "array"
-          items:
-            type: "string"
-          uniqueItems: true
-          description: "Parameters being set or removed."
-        stage:
-          type: "string"
+        readWrite:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          minimum: 1
+          maximum: 65535
+          description: "Port that routes to the primary. Defaults to none."
+        readOnly:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          minimum: 1
+          maximum: 65535
+          description: "Port that routes to healthy standbys within `maximumLag`. Defaults to none."
+        holdTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "10m"
+          description: "Time that a new connection waits for a primary. Defaults to `30s`."
+        connectTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1m"
+          description: "Timeout of one connection attempt to a node. Defaults to `1s`."
+        idleTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "168h"
+          description: "Time after which an idle connection is closed. `0s` disables it. Defaults to `0s`."
+        maxConnections:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+          maximum: 100000
+          minimum: 1
+          description: "Maximum connections per gateway, including waiting ones. Defaults to `1000`."
+        maximumLag:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag of a standby for read-only connections, in bytes. Defaults to `16777216`."
+        proxyProtocol:
+          type:
+          - "string"
+          - "null"
           enum:
-          - "RUNNING"
-          - "DONE"
-          - "STOPPED"
-          description: "Progress. `STOPPED` means that a server rejected the parameters."
-        detail:
-          type: "string"
-          description: "Reason that the rollout stopped. Otherwise empty."
+          - "V1"
+          - "V2"
+          - null
+          description: "PROXY protocol version sent to the nodes. Disabled by default."
+      description: "A merge patch of `Listeners`. `null` resets a field."
     MasterSwitchRequest:
       type: "object"
       properties:
@@ -11773,16 +12947,19 @@ components:
           description: "New state. The rule's routing controls can change only while it is `ON`."
         reason:
           type: "string"
+          maxLength: 500
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal."
       required:
       - "state"
+      description: "A request to set the master switch of a safety rule."
     MemberState:
       type: "object"
       properties:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         health:
           type: "string"
@@ -11814,13 +12991,14 @@ components:
         following:
           type: "boolean"
           description: "Whether the node streams from the new primary."
+      description: "The state of a node after a failover."
     MirrorSettings:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster that receives the mirrored requests. Its responses are discarded."
         percent:
           type: "integer"
@@ -11830,6 +13008,7 @@ components:
           description: "Percentage of requests mirrored. Defaults to `100`."
       required:
       - "cluster"
+      description: "The request mirroring settings of a cluster."
     MirrorSettingsPatch:
       type: "object"
       properties:
@@ -11838,7 +13017,7 @@ components:
           - "string"
           - "null"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster that receives the mirrored requests. Its responses are discarded."
         percent:
           type:
@@ -11848,6 +13027,7 @@ components:
           maximum: 100
           minimum: 1
           description: "Percentage of requests mirrored. Defaults to `100`."
+      description: "A merge patch of `MirrorSettings`. `null` resets a field."
     NodeConditions:
       type: "object"
       properties:
@@ -11893,89 +13073,19 @@ components:
           items:
             $ref: "#/components/schemas/ReplicationSlot"
           description: "Persistent replication slots of the server, sorted by name. Absent, rather than empty, if they could not be read."
-    NodeDeclaration:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID. Required inside a cluster declaration; otherwise optional and must match the path."
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID. Required when the node is declared on its own."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        zone:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Zone ID within the region."
-        address:
-          type: "string"
-          example: "10.0.0.7:8080"
-          description: "Address of the node, as `host:port`."
-        weight:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Traffic share relative to the other nodes. 0 receives no traffic. Defaults to `1`."
-        labels:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Key-value labels that routes can select. Defaults to none."
-        adminState:
-          type: "string"
-          enum:
-          - "ENABLED"
-          - "DRAINING"
-          - "MAINTENANCE"
-          description: "Administrative state. Defaults to the current state, or `ENABLED` for a new node."
-        agent:
-          type: "string"
-          example: "10.0.0.7:8080"
-          description: "Address of the node's agent, as `host:port`. Required for PostgreSQL nodes only."
-        priority:
-          type: "integer"
-          format: "int32"
-          maximum: 1000
-          minimum: 0
-          description: "Promotion priority. Higher values are preferred. Defaults to `100`."
-        nofailover:
-          type: "boolean"
-          description: "Excludes the node from promotion. Defaults to `false`."
-        spare:
-          type: "boolean"
-          description: "Makes the node a spare of an N+1 cluster. Defaults to `false`."
-        tier:
-          type: "integer"
-          format: "int32"
-          maximum: 9
-          minimum: 0
-          description: "Traffic tier. A higher tier receives traffic only when lower tiers have too few available nodes. Defaults to `0`."
-      required:
-      - "address"
-      - "region"
-      - "zone"
+      description: "Conditions on a node that health checks do not see, and that affect failover."
     NodeHealthView:
       type: "object"
       properties:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         status:
           type: "string"
@@ -12023,20 +13133,21 @@ components:
         lostDependency:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks."
         observers:
           type: "array"
           items:
             $ref: "#/components/schemas/NodeHealthViewObserverEvidence"
           description: "Opinion and evidence of each observer."
+      description: "The health verdict on a node and the evidence for it."
     NodeHealthViewObserverEvidence:
       type: "object"
       properties:
         observer:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Observer ID."
         location:
           type: "string"
@@ -12066,16 +13177,22 @@ components:
         lastProbe:
           $ref: "#/components/schemas/ProbeResult"
           description: "Latest check. Present only for the observer that served this request."
+      description: "The opinion and evidence of one observer."
     NodeOperationRequest:
       type: "object"
       properties:
         reason:
           type: "string"
+          maxLength: 400
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal. Required with `force`."
         timeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1d"
           description: "Time to wait for in-flight requests or, when enabling, for the node to receive traffic. Defaults to the cluster's `drainTimeout`, or `holdfast.operations.healthy-timeout` (`2m`) when enabling."
+      description: "Options for an operation on one node."
     NodeParameters:
       type: "object"
       properties:
@@ -12106,6 +13223,7 @@ components:
           items:
             type: "string"
           description: "Declared parameters that some roles or databases override, at most 100. They do not hold up a rollout. Empty if the server does not respond."
+      description: "The status of the declared parameters on a node's server."
     NodeParametersRejectedParameters:
       type: "object"
       properties:
@@ -12115,6 +13233,7 @@ components:
         reason:
           type: "string"
           description: "Error reported by PostgreSQL."
+      description: "Parameters that were rolled back."
     NodePatch:
       type: "object"
       properties:
@@ -12123,28 +13242,28 @@ components:
           - "string"
           - "null"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID. Required inside a cluster declaration; otherwise optional and must match the path."
         cluster:
           type:
           - "string"
           - "null"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID. Required when the node is declared on its own."
         region:
           type:
           - "string"
           - "null"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID."
         zone:
           type:
           - "string"
           - "null"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Zone ID within the region."
         address:
           type:
@@ -12168,6 +13287,8 @@ components:
             type:
             - "string"
             - "null"
+            maxLength: 253
+          maxProperties: 64
           description: "Key-value labels that routes can select. Defaults to none."
         adminState:
           type:
@@ -12211,6 +13332,7 @@ components:
           maximum: 9
           minimum: 0
           description: "Traffic tier. A higher tier receives traffic only when lower tiers have too few available nodes. Defaults to `0`."
+      description: "A merge patch of `NodeSpec`. `null` resets a field."
     NodeProblem:
       type: "object"
       properties:
@@ -12227,25 +13349,160 @@ components:
           - "REPLICATION_SLOT"
           - "DATA_MISSING"
           - "TASK_FAILING"
+          - "UNKNOWN"
           description: "Kind of problem."
         description:
           type: "string"
           description: "What the agent found, as a phrase that follows the node ID. Contains no secret, and has at most 1,000 characters."
+      description: "A current problem that a node's agent has detected."
+    NodeSpec:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID. Required inside a cluster declaration; otherwise optional and must match the path."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID. Required when the node is declared on its own."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Zone ID within the region."
+        address:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the node, as `host:port`."
+        weight:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Traffic share relative to the other nodes. 0 receives no traffic. Defaults to `1`."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            maxLength: 253
+          maxProperties: 64
+          description: "Key-value labels that routes can select. Defaults to none."
+        adminState:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          description: "Administrative state. Defaults to the current state, or `ENABLED` for a new node."
+        agent:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the node's agent, as `host:port`. Required for PostgreSQL nodes only."
+        priority:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Promotion priority. Higher values are preferred. Defaults to `100`."
+        nofailover:
+          type: "boolean"
+          description: "Excludes the node from promotion. Defaults to `false`."
+        spare:
+          type: "boolean"
+          description: "Makes the node a spare of an N+1 cluster. Defaults to `false`."
+        tier:
+          type: "integer"
+          format: "int32"
+          maximum: 9
+          minimum: 0
+          description: "Traffic tier. A higher tier receives traffic only when lower tiers have too few available nodes. Defaults to `0`."
+      required:
+      - "address"
+      - "region"
+      - "zone"
+      description: "The desired state of a node, declared within its cluster or on its own."
+    NodeStatus:
+      type: "object"
+      properties:
+        observedVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The version from which this status was computed; gateways apply it later."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`READY`: whether the node is healthy and receives traffic, and otherwise why not."
+        role:
+          type: "string"
+          enum:
+          - "ACTIVE"
+          - "PRIMARY"
+          - "STANDBY"
+          - "SPARE"
+          description: "The current role in the cluster."
+        adminState:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          description: "The state that an operator or an operation last set."
+        phase:
+          type: "string"
+          enum:
+          - "SYNCHRONIZING"
+          - "SERVING"
+          description: "`SYNCHRONIZING` until the node may receive traffic."
+        health:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "The verdict of the observers."
+        degraded:
+          type: "boolean"
+          description: "Whether the observers consider the node degraded; gateways then give it 10% of its share."
+        healthSince:
+          type: "string"
+          format: "date-time"
+          description: "When the verdict last changed; absent if there is no verdict."
+        takesTraffic:
+          type: "boolean"
+          description: "Whether traffic is routed to the node, which follows the last decided verdict even while the health is `UNKNOWN`; a gateway may have ejected it."
+      description: "The observed state of a node."
     NodeTls:
       type: "object"
       properties:
         serverName:
           type: "string"
+          maxLength: 253
+          pattern: "^([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$"
           description: "Name sent as SNI. Certificates must match it or the host of the node's address. Defaults to that host."
         verify:
           type: "boolean"
           description: "Whether to verify the certificate chain and name. Defaults to `true`."
         ca:
           type: "string"
+          maxLength: 65536
           description: "Trusted CA certificates in PEM format. Defaults to the JVM's trust store."
         clientBundle:
           type: "string"
-          description: "Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none."
+          pattern: "^client-[a-z0-9-]{1,56}$"
+          description: "Name of the Spring SSL bundle with the client certificate for nodes, which must start with `client-`. Not for poolers. Defaults to none."
+      description: "Defines how a server is verified: a node of a cluster whose protocol uses TLS, or a pooler."
     NodeTlsPatch:
       type: "object"
       properties:
@@ -12253,6 +13510,8 @@ components:
           type:
           - "string"
           - "null"
+          maxLength: 253
+          pattern: "^([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$"
           description: "Name sent as SNI. Certificates must match it or the host of the node's address. Defaults to that host."
         verify:
           type:
@@ -12263,19 +13522,22 @@ components:
           type:
           - "string"
           - "null"
+          maxLength: 65536
           description: "Trusted CA certificates in PEM format. Defaults to the JVM's trust store."
         clientBundle:
           type:
           - "string"
           - "null"
-          description: "Spring SSL bundle with the client certificate for nodes. Not for poolers. Defaults to none."
+          pattern: "^client-[a-z0-9-]{1,56}$"
+          description: "Name of the Spring SSL bundle with the client certificate for nodes, which must start with `client-`. Not for poolers. Defaults to none."
+      description: "A merge patch of `NodeTls`. `null` resets a field."
     NodeTrafficView:
       type: "object"
       properties:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         takesTraffic:
           type: "boolean"
@@ -12296,110 +13558,34 @@ components:
           type: "string"
           example: "500ms"
           description: "Cumulative response time of all attempts."
+      description: "The traffic that one gateway has forwarded to one node."
     NodeView:
       type: "object"
       properties:
         id:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID."
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        zone:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Zone ID within the region."
-        address:
-          type: "string"
-          example: "10.0.0.7:8080"
-          description: "Address of the node, as `host:port`."
-        weight:
-          type: "integer"
-          format: "int32"
-          description: "Traffic share relative to the other nodes. 0 receives no traffic."
-        tier:
-          type: "integer"
-          format: "int32"
-          description: "Traffic tier. Tier 0 is used first."
-        role:
-          type: "string"
-          enum:
-          - "ACTIVE"
-          - "PRIMARY"
-          - "STANDBY"
-          - "SPARE"
-          description: "Current role in the cluster."
-        labels:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Free-form key-value labels."
-        adminState:
-          type: "string"
-          enum:
-          - "ENABLED"
-          - "DRAINING"
-          - "MAINTENANCE"
-          description: "Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE` is out of service."
-        phase:
-          type: "string"
-          enum:
-          - "SYNCHRONIZING"
-          - "SERVING"
-          description: "`SYNCHRONIZING` while the node joins, then `SERVING`."
-        health:
-          type: "string"
-          enum:
-          - "HEALTHY"
-          - "UNHEALTHY"
-          - "UNKNOWN"
-          description: "Verdict of the observer quorum."
-        degraded:
-          type: "boolean"
-          description: "Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share."
-        takesTraffic:
-          type: "boolean"
-          description: "Whether the node is eligible for traffic. A gateway may still have ejected it."
-        healthSince:
-          type: "string"
-          format: "date-time"
-          description: "Time of the last verdict change."
-        agent:
-          type: "string"
-          example: "10.0.0.7:8080"
-          description: "Address of the agent, as `host:port`. PostgreSQL nodes only."
-        priority:
-          type: "integer"
-          format: "int32"
-          description: "Promotion priority. Active-passive clusters only."
-        nofailover:
-          type: "boolean"
-          description: "Whether the node is excluded from promotion. Active-passive clusters only."
-        spare:
-          type: "boolean"
-          description: "Whether the node is declared as a spare, even if it is active now. N+1 clusters only."
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The ID of the node."
         version:
           type: "integer"
           format: "int64"
           example: 42
-          description: "Revision of the last change to this resource."
+          description: "The revision of the last change, for use in `If-Match`."
+        spec:
+          $ref: "#/components/schemas/NodeSpec"
+          description: "The declaration, which `PUT` accepts unchanged; it omits `adminState`, which `PUT` then keeps."
+        status:
+          $ref: "#/components/schemas/NodeStatus"
+          description: "The observed state."
+      description: "A node and its state."
     ObserverView:
       type: "object"
       properties:
         id:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Observer ID."
         location:
           type: "string"
@@ -12421,6 +13607,7 @@ components:
           type: "string"
           format: "date-time"
           description: "Time of the last heartbeat."
+      description: "The API representation of an observer."
     OperationPlanView:
       type: "object"
       properties:
@@ -12436,12 +13623,12 @@ components:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Target node. Absent for an operation on a cluster."
         parameters:
           type: "object"
@@ -12452,6 +13639,7 @@ components:
           items:
             $ref: "#/components/schemas/OperationPlanViewPlannedStep"
           description: "Planned steps in execution order."
+      description: "The plan of an operation, returned by a dry run."
     OperationPlanViewPlannedStep:
       type: "object"
       properties:
@@ -12461,8 +13649,9 @@ components:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Target node, if any."
+      description: "One step of a plan."
     OperationView:
       type: "object"
       properties:
@@ -12479,12 +13668,12 @@ components:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID. Absent if the operation does not act on a cluster."
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Target node. Absent for an operation on a cluster."
         state:
           type: "string"
@@ -12531,6 +13720,7 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
+      description: "The API representation of an operation."
     OperationViewStep:
       type: "object"
       properties:
@@ -12543,7 +13733,7 @@ components:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Target node, if any."
         state:
           type: "string"
@@ -12568,6 +13758,7 @@ components:
         detail:
           type: "string"
           description: "Human-readable progress."
+      description: "One step of an operation."
     PageAlertRuleView:
       type: "object"
       properties:
@@ -12579,6 +13770,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageAlertView:
       type: "object"
       properties:
@@ -12590,6 +13782,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageApplicationView:
       type: "object"
       properties:
@@ -12601,6 +13794,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageBackup:
       type: "object"
       properties:
@@ -12612,6 +13806,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageClusterView:
       type: "object"
       properties:
@@ -12623,6 +13818,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageDeploymentView:
       type: "object"
       properties:
@@ -12634,6 +13830,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageDrPlanView:
       type: "object"
       properties:
@@ -12645,6 +13842,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageDrillReport:
       type: "object"
       properties:
@@ -12656,6 +13854,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageEvacuationView:
       type: "object"
       properties:
@@ -12667,6 +13866,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageFailoverReport:
       type: "object"
       properties:
@@ -12678,6 +13878,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageGatewayNodeView:
       type: "object"
       properties:
@@ -12689,6 +13890,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageHostView:
       type: "object"
       properties:
@@ -12700,6 +13902,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageJournalEventView:
       type: "object"
       properties:
@@ -12711,6 +13914,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageNodeView:
       type: "object"
       properties:
@@ -12722,6 +13926,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageOperationView:
       type: "object"
       properties:
@@ -12733,6 +13938,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageRegionView:
       type: "object"
       properties:
@@ -12744,6 +13950,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageRoutingControlView:
       type: "object"
       properties:
@@ -12755,6 +13962,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageSafetyRuleView:
       type: "object"
       properties:
@@ -12766,6 +13974,7 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     PageSilence:
       type: "object"
       properties:
@@ -12777,13 +13986,14 @@ components:
         next:
           type: "string"
           description: "Cursor to send as `after` for the next page. Absent on the last page."
+      description: "One page of a list."
     ParametersView:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         declared:
           type: "object"
@@ -12791,20 +14001,21 @@ components:
             type: "string"
           description: "Declared PostgreSQL parameters, by name."
         rollout:
-          $ref: "#/components/schemas/MaintenanceTasksRollout"
+          $ref: "#/components/schemas/ParametersViewParameterRollout"
           description: "Progress of applying the parameters, if any were declared."
         nodes:
           type: "array"
           items:
             $ref: "#/components/schemas/ParametersViewNodeParameterStatus"
           description: "Parameter state of each node."
+      description: "The parameter status of the servers in a PostgreSQL cluster."
     ParametersViewNodeParameterStatus:
       type: "object"
       properties:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         current:
           type: "boolean"
@@ -12815,77 +14026,59 @@ components:
         error:
           type: "string"
           description: "Error from contacting the node's agent. Absent if it responded."
+      description: "The parameter status of one server."
+    ParametersViewParameterRollout:
+      type: "object"
+      properties:
+        stage:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "DONE"
+          - "STOPPED"
+          description: "Its progress."
+        detail:
+          type: "string"
+          description: "Why it was stopped; otherwise empty."
+      description: "The rollout of the declared parameters to the servers."
     PauseRequest:
       type: "object"
       properties:
         reason:
           type: "string"
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           maxLength: 1000
-          minLength: 0
-          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
           description: "Reason for the pause, shown to other operators."
       required:
       - "reason"
+      description: "A request to pause automatic failover."
+    PauseStatus:
+      type: "object"
+      properties:
+        by:
+          type: "string"
+          description: "Caller who paused automatic failover."
+        reason:
+          type: "string"
+          description: "Reason that the caller gave."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the pause."
+      description: "A pause of automatic failover."
     PauseView:
       type: "object"
       properties:
         paused:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Global pause, if any. Clusters can also be paused individually."
-    PendingDataLossCheck:
-      type: "object"
-      properties:
-        formerPrimary:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Former primary."
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Epoch in which the new primary was designated."
-        provenLossless:
-          type: "boolean"
-          description: "Whether the new primary is proven to hold every acknowledged write."
-    PendingSpareWorkTakeover:
-      type: "object"
-      properties:
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Epoch in which the activation started."
-        spare:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID of the spare."
-        replacedNode:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node that the spare replaces, if any."
-        cause:
-          type: "string"
-          description: "Human-readable cause."
-        step:
-          type: "string"
-          enum:
-          - "FENCING"
-          - "PROMOTING"
-          - "VERIFYING"
-          description: "Current step."
-        since:
-          type: "string"
-          format: "date-time"
-          description: "Start time of the step."
-        blocked:
-          type: "string"
-          description: "Reason that the step is overdue, if it is."
+      description: "The state of the global pause of automatic failover."
     PgBackRestOptions:
       type: "object"
       properties:
         stanza:
           type: "string"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9_.-]{0,62}$"
           description: "Name under which the repositories store the cluster. Defaults to the cluster's ID."
         archiveAsync:
           type: "boolean"
@@ -12905,6 +14098,7 @@ components:
           maximum: 9
           minimum: 1
           description: "Compression level. Defaults to `1`."
+      description: "The pgBackRest options that a declaration may set."
     PgBackRestOptionsPatch:
       type: "object"
       properties:
@@ -12912,6 +14106,7 @@ components:
           type:
           - "string"
           - "null"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9_.-]{0,62}$"
           description: "Name under which the repositories store the cluster. Defaults to the cluster's ID."
         archiveAsync:
           type:
@@ -12938,40 +14133,7 @@ components:
           maximum: 9
           minimum: 1
           description: "Compression level. Defaults to `1`."
-    PodSet:
-      type: "object"
-      properties:
-        application:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Application ID."
-        region:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        release:
-          type: "integer"
-          format: "int64"
-          description: "Number of the deployment that created it."
-        replicas:
-          type: "integer"
-          format: "int32"
-          description: "Desired number of pods."
-        draining:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          uniqueItems: true
-          description: "Draining nodes, which are removed first."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
+      description: "A merge patch of `PgBackRestOptions`. `null` resets a field."
     Pooler:
       type: "object"
       properties:
@@ -12981,18 +14143,19 @@ components:
           description: "Host and port of PgBouncer. A host name stands for all addresses that it resolves to."
         user:
           type: "string"
-          pattern: "[A-Za-z0-9_.-]{1,63}"
+          pattern: "^[A-Za-z0-9_.-]{1,63}$"
           description: "One of PgBouncer's `admin_users`."
         password:
           type: "string"
+          example: "secret-file:shop/token"
           description: "Password of the user. Returned as `***`, which keeps the password stored for the same address."
         databases:
           type: "array"
           items:
             type: "string"
-            pattern: "[A-Za-z0-9_.-]{1,63}"
-          maxItems: 20
+            pattern: "^[A-Za-z0-9_.-]{1,63}$"
           minItems: 1
+          maxItems: 20
           description: "Names of the PgBouncer databases that lead to the cluster's read-write listener."
         tls:
           $ref: "#/components/schemas/NodeTls"
@@ -13001,19 +14164,18 @@ components:
       - "address"
       - "databases"
       - "user"
+      description: "A PgBouncer that connects to the cluster's read-write listener, and is paused during a switchover."
     PostgresCheck:
       type: "object"
       properties:
         user:
           type: "string"
           maxLength: 63
-          minLength: 0
           description: "Login role. Its password is `check.authorization`. With `maximumLag`, it needs the role `pg_monitor`."
         database:
           type: "string"
+          pattern: "^.*\\S.*$"
           maxLength: 63
-          minLength: 0
-          pattern: ".*\\S.*"
           description: "Database to connect to. Defaults to `postgres`."
         tls:
           type: "boolean"
@@ -13028,15 +14190,20 @@ components:
         maximumLag:
           type: "integer"
           format: "int64"
+          minimum: 0
           description: "Maximum WAL lag of a standby, in bytes. Requires `pg_monitor`. Unlimited by default."
         query:
           type: "string"
+          maxLength: 2000
+          pattern: "^(?:\\s*([Ss][Ee][Ll][Ee][Cc][Tt]|[Ww][Ii][Tt][Hh])\\b[^;]*)$"
           description: "One SELECT that must succeed. Defaults to none."
         expected:
           type: "string"
+          maxLength: 4096
           description: "Required first value of the result, as text. Defaults to any."
       required:
       - "user"
+      description: "The SQL part of a POSTGRESQL check, which runs after the server has responded."
     PostgresCheckPatch:
       type: "object"
       properties:
@@ -13045,15 +14212,13 @@ components:
           - "string"
           - "null"
           maxLength: 63
-          minLength: 0
           description: "Login role. Its password is `check.authorization`. With `maximumLag`, it needs the role `pg_monitor`."
         database:
           type:
           - "string"
           - "null"
+          pattern: "^.*\\S.*$"
           maxLength: 63
-          minLength: 0
-          pattern: ".*\\S.*"
           description: "Database to connect to. Defaults to `postgres`."
         tls:
           type:
@@ -13075,156 +14240,47 @@ components:
           - "integer"
           - "null"
           format: "int64"
+          minimum: 0
           description: "Maximum WAL lag of a standby, in bytes. Requires `pg_monitor`. Unlimited by default."
         query:
           type:
           - "string"
           - "null"
+          maxLength: 2000
+          pattern: "^(?:\\s*([Ss][Ee][Ll][Ee][Cc][Tt]|[Ww][Ii][Tt][Hh])\\b[^;]*)$"
           description: "One SELECT that must succeed. Defaults to none."
         expected:
           type:
           - "string"
           - "null"
+          maxLength: 4096
           description: "Required first value of the result, as text. Defaults to any."
-    PostgresSettings:
+      description: "A merge patch of `PostgresCheck`. `null` resets a field."
+    PostgresClusterPatch:
       type: "object"
       properties:
-        failover:
-          $ref: "#/components/schemas/FailoverPolicy"
-          description: "Failover policy."
+        type:
+          type: "string"
+          enum:
+          - "POSTGRESQL"
+          default: "POSTGRESQL"
+          description: "Selects this type."
+        id:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID. Optional; must match the path."
         listeners:
-          $ref: "#/components/schemas/PostgresSettingsListeners"
           description: "TCP ports that the gateways open for this cluster. Defaults to none."
-        parameters:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "PostgreSQL parameters for all servers, by name. Defaults to none."
-        backup:
-          $ref: "#/components/schemas/BackupSettings"
-          description: "Backups and WAL archiving. Disabled by default."
-        bootstrap:
-          type: "string"
-          enum:
-          - "INITDB"
-          - "RESTORE"
-          description: "What happens if no node has a database. `INITDB` creates an empty one, and `RESTORE` waits for a restore. Defaults to `INITDB`."
-        poolers:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/Pooler"
-          maxItems: 10
-          minItems: 0
-          description: "PgBouncer instances that are paused during a switchover. Defaults to none."
-    PostgresSettingsListeners:
-      type: "object"
-      properties:
-        readWrite:
-          type: "integer"
-          format: "int32"
-          description: "Port that routes to the primary. Defaults to none."
-        readOnly:
-          type: "integer"
-          format: "int32"
-          description: "Port that routes to healthy standbys within `maximumLag`. Defaults to none."
-        holdTimeout:
-          type: "string"
-          example: "500ms"
-          description: "Time that a new connection waits for a primary. Defaults to `30s`."
-        connectTimeout:
-          type: "string"
-          example: "500ms"
-          description: "Timeout of one connection attempt to a node. Defaults to `1s`."
-        idleTimeout:
-          type: "string"
-          example: "500ms"
-          description: "Time after which an idle connection is closed. `0s` disables it. Defaults to `0s`."
-        maxConnections:
-          type: "integer"
-          format: "int32"
-          maximum: 100000
-          minimum: 1
-          description: "Maximum connections per gateway, including waiting ones. Defaults to `1000`."
-        maximumLag:
-          type: "integer"
-          format: "int64"
-          minimum: 0
-          description: "Maximum WAL lag of a standby for read-only connections, in bytes. Defaults to `16777216`."
-        proxyProtocol:
-          type: "string"
-          enum:
-          - "V1"
-          - "V2"
-          description: "PROXY protocol version sent to the nodes. Disabled by default."
-    PostgresSettingsListenersPatch:
-      type: "object"
-      properties:
-        readWrite:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          description: "Port that routes to the primary. Defaults to none."
-        readOnly:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          description: "Port that routes to healthy standbys within `maximumLag`. Defaults to none."
-        holdTimeout:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time that a new connection waits for a primary. Defaults to `30s`."
-        connectTimeout:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Timeout of one connection attempt to a node. Defaults to `1s`."
-        idleTimeout:
-          type:
-          - "string"
-          - "null"
-          example: "500ms"
-          description: "Time after which an idle connection is closed. `0s` disables it. Defaults to `0s`."
-        maxConnections:
-          type:
-          - "integer"
-          - "null"
-          format: "int32"
-          maximum: 100000
-          minimum: 1
-          description: "Maximum connections per gateway, including waiting ones. Defaults to `1000`."
-        maximumLag:
-          type:
-          - "integer"
-          - "null"
-          format: "int64"
-          minimum: 0
-          description: "Maximum WAL lag of a standby for read-only connections, in bytes. Defaults to `16777216`."
-        proxyProtocol:
-          type:
-          - "string"
-          - "null"
-          enum:
-          - "V1"
-          - "V2"
-          - null
-          description: "PROXY protocol version sent to the nodes. Disabled by default."
-    PostgresSettingsPatch:
-      type: "object"
-      properties:
+          oneOf:
+          - $ref: "#/components/schemas/ListenersPatch"
+          - type: "null"
         failover:
           description: "Failover policy."
           oneOf:
           - $ref: "#/components/schemas/FailoverPolicyPatch"
-          - type: "null"
-        listeners:
-          description: "TCP ports that the gateways open for this cluster. Defaults to none."
-          oneOf:
-          - $ref: "#/components/schemas/PostgresSettingsListenersPatch"
           - type: "null"
         parameters:
           type:
@@ -13234,6 +14290,8 @@ components:
             type:
             - "string"
             - "null"
+            maxLength: 1000
+          maxProperties: 200
           description: "PostgreSQL parameters for all servers, by name. Defaults to none."
         backup:
           description: "Backups and WAL archiving. Disabled by default."
@@ -13256,8 +14314,105 @@ components:
           items:
             $ref: "#/components/schemas/Pooler"
           maxItems: 10
-          minItems: 0
           description: "PgBouncer instances that are paused during a switchover. Defaults to none."
+        check:
+          description: "Health check. Defaults to a `POSTGRESQL` check."
+          oneOf:
+          - $ref: "#/components/schemas/HealthCheckPatch"
+          - type: "null"
+        drainTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "Time that a drain waits for open connections. Defaults to `30s`."
+        publish:
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/PublicationPatch"
+          - type: "null"
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/NodeSpec"
+          maxItems: 5000
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+      description: "A merge patch of `PostgresClusterSpec`. `null` resets a field."
+      required:
+      - "type"
+    PostgresClusterSpec:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "POSTGRESQL"
+          default: "POSTGRESQL"
+          description: "Selects this type."
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID. Optional; must match the path."
+        listeners:
+          $ref: "#/components/schemas/Listeners"
+          description: "TCP ports that the gateways open for this cluster. Defaults to none."
+        failover:
+          $ref: "#/components/schemas/FailoverPolicy"
+          description: "Failover policy."
+        parameters:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            maxLength: 1000
+          maxProperties: 200
+          description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+        backup:
+          $ref: "#/components/schemas/BackupSettings"
+          description: "Backups and WAL archiving. Disabled by default."
+        bootstrap:
+          type: "string"
+          enum:
+          - "INITDB"
+          - "RESTORE"
+          description: "What happens if no node has a database. `INITDB` creates an empty one, and `RESTORE` waits for a restore. Defaults to `INITDB`."
+        poolers:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Pooler"
+          maxItems: 10
+          description: "PgBouncer instances that are paused during a switchover. Defaults to none."
+        check:
+          $ref: "#/components/schemas/HealthCheck"
+          description: "Health check. Defaults to a `POSTGRESQL` check."
+        drainTimeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "Time that a drain waits for open connections. Defaults to `30s`."
+        publish:
+          $ref: "#/components/schemas/Publication"
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/NodeSpec"
+          maxItems: 5000
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+      required:
+      - "type"
+      description: "A cluster of PostgreSQL servers, each of which is run by an agent."
     PrimaryStatus:
       type: "object"
       properties:
@@ -13287,7 +14442,7 @@ components:
         primary:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID of the primary."
         guaranteed:
           $ref: "#/components/schemas/SyncQuorum"
@@ -13296,7 +14451,7 @@ components:
           $ref: "#/components/schemas/PrimaryStatusBlocked"
           description: "Reason that failover is blocked, if it is."
         paused:
-          $ref: "#/components/schemas/ClusterPrimaryPause"
+          $ref: "#/components/schemas/PauseStatus"
           description: "Pause of automatic failover for this cluster. Absent unless paused."
         scheduled:
           $ref: "#/components/schemas/ScheduledSwitchover"
@@ -13306,13 +14461,14 @@ components:
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Former primaries that must rejoin before data loss can be measured."
         durabilityRisks:
           type: "array"
           items:
             type: "string"
           description: "Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none."
+      description: "The primary of a cluster."
     PrimaryStatusBlocked:
       type: "object"
       properties:
@@ -13344,6 +14500,7 @@ components:
           - "NO_FAILOVER_IN_PROGRESS"
           - "NODE_IS_PRIMARY"
           - "AGENT_UNREACHABLE"
+          - "UNKNOWN"
           description: "Machine-readable reason."
         reason:
           type: "string"
@@ -13351,13 +14508,14 @@ components:
         remedy:
           type: "string"
           description: "Suggested operator action."
+      description: "The reason why failover is blocked."
     PrimaryView:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         epoch:
           type: "integer"
@@ -13382,7 +14540,7 @@ components:
         primary:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "The only node allowed to be primary in this epoch."
         confirmed:
           type: "boolean"
@@ -13412,10 +14570,12 @@ components:
         pendingDataLossChecks:
           type: "array"
           items:
-            $ref: "#/components/schemas/PendingDataLossCheck"
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Former primaries that must rejoin before data loss can be measured."
         activeFailover:
-          $ref: "#/components/schemas/ActiveFailover"
+          $ref: "#/components/schemas/PrimaryViewFailoverProgress"
           description: "Failover or switchover in progress, if any."
         blocked:
           $ref: "#/components/schemas/Rejection"
@@ -13425,12 +14585,14 @@ components:
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           uniqueItems: true
           description: "Nodes that must be reinitialized before they count as standbys."
-        maintenanceTasks:
-          $ref: "#/components/schemas/MaintenanceTasks"
-          description: "Clones, restarts and parameter changes."
+        restarts:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/PrimaryViewRestartProgress"
+          description: "Latest requested restart of each node, sorted by node."
         paused:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Pause of automatic failover for this cluster. Absent unless paused."
@@ -13443,7 +14605,7 @@ components:
         hooks:
           type: "array"
           items:
-            $ref: "#/components/schemas/HookRun"
+            $ref: "#/components/schemas/PrimaryViewPendingHook"
           description: "Pending hook calls, and hooks that rejected the switchover."
         warnings:
           type: "array"
@@ -13455,6 +14617,80 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
+      description: "The API representation of a cluster's primary."
+    PrimaryViewFailoverProgress:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          enum:
+          - "AUTOMATIC_FAILOVER"
+          - "MANUAL_FAILOVER"
+          - "SWITCHOVER"
+          - "SPARE_ACTIVATION"
+          description: "How it was started."
+        formerPrimary:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The primary when it started."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "When it started."
+        cause:
+          type: "string"
+          description: "Why it was started."
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The candidate that the operator requested, if any."
+        allowDataLoss:
+          type: "string"
+          description: "The operator's reason for accepting possible data loss, if any."
+      description: "A failover or switchover in progress."
+    PrimaryViewPendingHook:
+      type: "object"
+      properties:
+        failover:
+          type: "string"
+          description: "The ID of the failover."
+        hook:
+          type: "string"
+          description: "The name of the hook."
+        when:
+          type: "string"
+          enum:
+          - "BEFORE"
+          - "AFTER"
+          description: "Whether it runs before or after the failover."
+        rejectionReason:
+          type: "string"
+          description: "Why it rejected the switchover; absent while it has not responded."
+      description: "A hook that is due, or that has rejected a switchover."
+    PrimaryViewRestartProgress:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The node of the server."
+        by:
+          type: "string"
+          description: "Who requested it."
+        state:
+          type: "string"
+          enum:
+          - "REQUESTED"
+          - "DONE"
+          - "ABORTED"
+          description: "Its progress."
+        detail:
+          type: "string"
+          description: "Why it was aborted; otherwise empty."
+      description: "A requested restart of a PostgreSQL server."
     ProbeResult:
       type: "object"
       properties:
@@ -13480,6 +14716,7 @@ components:
         detail:
           type: "string"
           description: "Human-readable observation, up to 300 characters."
+      description: "The result of one health check of one node."
     Problem:
       type: "object"
       properties:
@@ -13499,79 +14736,75 @@ components:
         code:
           type: "string"
           description: "Stable, machine-readable error code. Clients must tolerate codes that are not listed."
-          anyOf:
-          - title: "Built-in"
-            enum:
-            - "malformed-request"
-            - "malformed-document"
-            - "unknown-field"
-            - "invalid-value"
-            - "unauthenticated"
-            - "forbidden"
-            - "not-found"
-            - "region-not-found"
-            - "cluster-not-found"
-            - "node-not-found"
-            - "operation-not-found"
-            - "failover-not-found"
-            - "safety-rule-not-found"
-            - "host-not-found"
-            - "application-not-found"
-            - "deployment-not-found"
-            - "evacuation-not-found"
-            - "no-primary"
-            - "no-route"
-            - "method-not-allowed"
-            - "not-acceptable"
-            - "request-timeout"
-            - "region-in-use"
-            - "zone-in-use"
-            - "route-taken"
-            - "listener-taken"
-            - "published-name-taken"
-            - "node-in-other-cluster"
-            - "operation-in-progress"
-            - "operation-not-waiting"
-            - "host-in-use"
-            - "region-off"
-            - "insufficient-capacity"
-            - "deployment-in-progress"
-            - "invalid-deployment-state"
-            - "evacuation-in-progress"
-            - "invalid-evacuation-state"
-            - "last-region"
-            - "safety-rule-violated"
-            - "referenced-by-safety-rule"
-            - "last-healthy-node"
-            - "last-route"
-            - "confirmation-required"
-            - "cluster-not-ready"
-            - "failover-rejected"
-            - "stale-command"
-            - "node-is-primary"
-            - "wrong-kind-of-cluster"
-            - "wrong-node"
-            - "repository-unavailable"
-            - "wrong-host"
-            - "command-in-progress"
-            - "instance-spec-conflict"
-            - "stale-version"
-            - "already-exists"
-            - "document-too-large"
-            - "unsupported-media-type"
-            - "validation-failed"
-            - "idempotency-key-reused"
-            - "too-many-requests"
-            - "internal-error"
-            - "bad-gateway"
-            - "store-unavailable"
-            - "service-unavailable"
-            - "command-not-persisted"
-            - "no-node-available"
-            - "cluster-overloaded"
-            - "gateway-timeout"
-          - title: "Other"
-            type: "string"
+          x-extensible-enum:
+          - "malformed-request"
+          - "malformed-document"
+          - "unknown-field"
+          - "invalid-value"
+          - "unauthenticated"
+          - "forbidden"
+          - "not-found"
+          - "region-not-found"
+          - "cluster-not-found"
+          - "node-not-found"
+          - "operation-not-found"
+          - "failover-not-found"
+          - "safety-rule-not-found"
+          - "host-not-found"
+          - "application-not-found"
+          - "deployment-not-found"
+          - "evacuation-not-found"
+          - "no-primary"
+          - "no-route"
+          - "method-not-allowed"
+          - "not-acceptable"
+          - "request-timeout"
+          - "region-in-use"
+          - "zone-in-use"
+          - "route-taken"
+          - "listener-taken"
+          - "published-name-taken"
+          - "node-in-other-cluster"
+          - "operation-in-progress"
+          - "operation-not-waiting"
+          - "host-in-use"
+          - "region-off"
+          - "insufficient-capacity"
+          - "deployment-in-progress"
+          - "invalid-deployment-state"
+          - "evacuation-in-progress"
+          - "invalid-evacuation-state"
+          - "last-region"
+          - "safety-rule-violated"
+          - "referenced-by-safety-rule"
+          - "last-healthy-node"
+          - "last-route"
+          - "confirmation-required"
+          - "cluster-not-ready"
+          - "failover-rejected"
+          - "stale-command"
+          - "node-is-primary"
+          - "wrong-kind-of-cluster"
+          - "wrong-node"
+          - "repository-unavailable"
+          - "wrong-host"
+          - "command-in-progress"
+          - "instance-spec-conflict"
+          - "stale-version"
+          - "already-exists"
+          - "document-too-large"
+          - "unsupported-media-type"
+          - "validation-failed"
+          - "idempotency-key-reused"
+          - "too-many-requests"
+          - "internal-error"
+          - "bad-gateway"
+          - "store-unavailable"
+          - "service-unavailable"
+          - "command-not-persisted"
+          - "no-node-available"
+          - "cluster-overloaded"
+          - "gateway-timeout"
         errors:
           type: "array"
           items:
@@ -13605,10 +14838,50 @@ components:
           - "NO_FAILOVER_IN_PROGRESS"
           - "NODE_IS_PRIMARY"
           - "AGENT_UNREACHABLE"
+          - "UNKNOWN"
           description: "Rejection code. Present when `code` is `failover-rejected`."
         traceId:
           type: "string"
           description: "Trace ID that identifies the request in logs."
+      description: "A problem details response with media type `application/problem+json` (RFC 9457)."
+    ProcessView:
+      type: "object"
+      properties:
+        component:
+          type: "string"
+          description: "`region-service`, `health-service`, `failover-service`, `gateway-service`, `node-agent` or `host-agent`."
+        id:
+          type: "string"
+          description: "The node or host of an agent, or its address if neither is declared; otherwise the host name and a suffix that changes with each start. For a service without a running replica, its name."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "UNREACHABLE"
+          - "UNKNOWN"
+          description: "Whether the control services are in contact with the process."
+        version:
+          type: "string"
+          description: "The version that the process last reported; absent if it is unknown."
+        observedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the latest report, poll or request that shows the state; absent if the state is unknown."
+      description: "A process of the installation."
+    ProcessesView:
+      type: "object"
+      properties:
+        versions:
+          type: "array"
+          items:
+            type: "string"
+          description: "The distinct versions of the running processes; more than one during an upgrade."
+        processes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ProcessView"
+          description: "Sorted by component and ID."
+      description: "The processes of the installation."
     Publication:
       type: "object"
       properties:
@@ -13618,6 +14891,7 @@ components:
         kubernetes:
           $ref: "#/components/schemas/PublicationKubernetes"
           description: "Publishes Kubernetes Services without selectors. Disabled by default."
+      description: "The targets to which the nodes of a cluster are published."
     PublicationDns:
       type: "object"
       properties:
@@ -13640,9 +14914,12 @@ components:
         ttl:
           type: "string"
           example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "1h"
           description: "TTL of the records, a duration in whole seconds. Defaults to `5s`."
       required:
       - "zone"
+      description: "The DNS names whose A and AAAA records are managed."
     PublicationDnsPatch:
       type: "object"
       properties:
@@ -13675,19 +14952,24 @@ components:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "1h"
           description: "TTL of the records, a duration in whole seconds. Defaults to `5s`."
+      description: "A merge patch of `PublicationDns`. `null` resets a field."
     PublicationKubernetes:
       type: "object"
       properties:
         namespace:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Namespace of the Services."
         primary:
           type: "string"
+          pattern: "^[a-z]([a-z0-9-]{0,53}[a-z0-9])?$"
           description: "Name of the Service for the primary."
         standbys:
           type: "string"
+          pattern: "^[a-z]([a-z0-9-]{0,53}[a-z0-9])?$"
           description: "Name of the Service for the serving standbys."
         port:
           type: "integer"
@@ -13697,6 +14979,7 @@ components:
           description: "Port of the Services. Defaults to `5432`."
       required:
       - "namespace"
+      description: "The Services whose EndpointSlices are managed."
     PublicationKubernetesPatch:
       type: "object"
       properties:
@@ -13704,17 +14987,19 @@ components:
           type:
           - "string"
           - "null"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Namespace of the Services."
         primary:
           type:
           - "string"
           - "null"
+          pattern: "^[a-z]([a-z0-9-]{0,53}[a-z0-9])?$"
           description: "Name of the Service for the primary."
         standbys:
           type:
           - "string"
           - "null"
+          pattern: "^[a-z]([a-z0-9-]{0,53}[a-z0-9])?$"
           description: "Name of the Service for the serving standbys."
         port:
           type:
@@ -13724,6 +15009,7 @@ components:
           maximum: 65535
           minimum: 1
           description: "Port of the Services. Defaults to `5432`."
+      description: "A merge patch of `PublicationKubernetes`. `null` resets a field."
     PublicationPatch:
       type: "object"
       properties:
@@ -13737,6 +15023,7 @@ components:
           oneOf:
           - $ref: "#/components/schemas/PublicationKubernetesPatch"
           - type: "null"
+      description: "A merge patch of `Publication`. `null` resets a field."
     PublicationView:
       type: "object"
       properties:
@@ -13759,6 +15046,7 @@ components:
           items:
             $ref: "#/components/schemas/PublicationViewProvider"
           description: "State of each DNS or Kubernetes provider."
+      description: "The published and desired endpoints of a cluster."
     PublicationViewProvider:
       type: "object"
       properties:
@@ -13797,6 +15085,7 @@ components:
         error:
           type: "string"
           description: "Error from contacting the provider."
+      description: "The status of one provider."
     RateLimit:
       type: "object"
       properties:
@@ -13809,6 +15098,8 @@ components:
         per:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1h"
           description: "Length of the period. Defaults to `1s`."
         burst:
           type: "integer"
@@ -13821,17 +15112,18 @@ components:
           description: "How clients are identified. Defaults to the client address."
       required:
       - "requests"
+      description: "The request rate limit for one client on one gateway."
     RateLimitClient:
       type: "object"
       properties:
         header:
           type: "string"
+          pattern: "^(?:[A-Za-z0-9!#$%&'*+.^_`|~-]+)$"
           maxLength: 100
-          minLength: 0
-          pattern: "[A-Za-z0-9!#$%&'*+.^_`|~-]+"
           description: "Header that identifies the client, which clients must not be able to forge. Requests without it use the client address."
       required:
       - "header"
+      description: "Identifies clients by a header value."
     RecoveryTarget:
       type: "object"
       properties:
@@ -13845,16 +15137,22 @@ components:
           description: "Replays WAL up to and including the record at this LSN."
         restorePoint:
           type: "string"
+          minLength: 1
+          maxLength: 63
+          pattern: "^\\P{Cc}*$"
           description: "Name that was passed to `pg_create_restore_point`."
         snapshot:
           type: "string"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Restores the state at the end of this snapshot."
         backup:
           type: "string"
+          pattern: "^[0-9A-Z_-]{1,63}$"
           description: "Label of the backup to start from. Defaults to the best one for the target."
         timeline:
           type: "integer"
           format: "int32"
+          minimum: 1
           description: "Timeline to follow. Defaults to the one that the cluster was on at `time`, or else that of its primary. Required if that is ambiguous."
         repository:
           type: "string"
@@ -13862,6 +15160,7 @@ components:
           - "FIRST"
           - "SECOND"
           description: "Repository to read. A restore defaults to the readable one whose WAL extends furthest, and a verification to `FIRST`."
+      description: "The point to which a database is restored."
     RecoveryWindow:
       type: "object"
       properties:
@@ -13888,6 +15187,7 @@ components:
         missingSegment:
           type: "string"
           description: "WAL segment whose absence ends the window. Absent if it extends to the end of the archive."
+      description: "A period to which a cluster can be restored, because a backup and all WAL after it are in the repository."
     RedisCheck:
       type: "object"
       properties:
@@ -13897,6 +15197,7 @@ components:
           - "MASTER"
           - "REPLICA"
           description: "Required replication role. Defaults to any."
+      description: "The settings of a Redis check."
     RedisCheckPatch:
       type: "object"
       properties:
@@ -13909,40 +15210,14 @@ components:
           - "REPLICA"
           - null
           description: "Required replication role. Defaults to any."
-    RegionDeclaration:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID. Optional; must match the path."
-        displayName:
-          type: "string"
-          description: "Human-readable name. Defaults to the ID."
-        zones:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          maxItems: 100
-          minItems: 0
-          description: "Failure domains within the region."
-        labels:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Free-form key-value labels. Defaults to none."
-      required:
-      - "zones"
+      description: "A merge patch of `RedisCheck`. `null` resets a field."
     RegionHealthView:
       type: "object"
       properties:
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID."
         state:
           type: "string"
@@ -13971,8 +15246,9 @@ components:
         evacuation:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "ID of the evacuation in progress, if any."
+      description: "The health of a region and the impact of losing it."
     RegionMatrixView:
       type: "object"
       properties:
@@ -13991,18 +15267,19 @@ components:
           items:
             $ref: "#/components/schemas/ReplicationView"
           description: "Replication state of databases that span regions."
+      description: "Connectivity and replication between regions."
     RegionMatrixViewLink:
       type: "object"
       properties:
         from:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Source region."
         to:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Destination region."
         latency:
           type: "string"
@@ -14012,13 +15289,14 @@ components:
           type: "number"
           format: "double"
           description: "Highest percentage of failed connection attempts among those gateways."
+      description: "The network link between two regions."
     RegionMatrixViewReachability:
       type: "object"
       properties:
         observer:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Observer ID."
         location:
           type: "string"
@@ -14029,7 +15307,7 @@ components:
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Observed region."
         nodes:
           type: "integer"
@@ -14039,6 +15317,7 @@ components:
           type: "integer"
           format: "int32"
           description: "Number of those nodes that it considers down."
+      description: "The reachability of one region from one observer."
     RegionPatch:
       type: "object"
       properties:
@@ -14047,12 +15326,13 @@ components:
           - "string"
           - "null"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID. Optional; must match the path."
         displayName:
           type:
           - "string"
           - "null"
+          maxLength: 200
           description: "Human-readable name. Defaults to the ID."
         zones:
           type:
@@ -14061,9 +15341,9 @@ components:
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          minItems: 1
           maxItems: 100
-          minItems: 0
           description: "Failure domains within the region."
         labels:
           type:
@@ -14073,7 +15353,10 @@ components:
             type:
             - "string"
             - "null"
+            maxLength: 253
+          maxProperties: 64
           description: "Free-form key-value labels. Defaults to none."
+      description: "A merge patch of `RegionSpec`. `null` resets a field."
     RegionPreference:
       type: "object"
       properties:
@@ -14087,21 +15370,26 @@ components:
           - "LOCAL"
           description: "Selects the preferred region by node weights (`WEIGHTED`), declared sequence (`PRIORITY`), connect time (`LATENCY`), client subnet (`GEOGRAPHIC`) or gateway location (`LOCAL`). Defaults to `WEIGHTED`."
         order:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           maxItems: 100
-          minItems: 0
           description: "Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `LOCAL`. Unlisted regions come last."
         clients:
-          type: "object"
+          type:
+          - "object"
+          - "null"
           additionalProperties:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          maxProperties: 1000
           description: "Preferred region by client CIDR for `GEOGRAPHIC`. The longest prefix wins."
+      description: "Defines which regions a gateway prefers."
     RegionPreferencePatch:
       type: "object"
       properties:
@@ -14124,9 +15412,8 @@ components:
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           maxItems: 100
-          minItems: 0
           description: "Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `LOCAL`. Unlisted regions come last."
         clients:
           type:
@@ -14137,71 +15424,127 @@ components:
             - "string"
             - "null"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          maxProperties: 1000
           description: "Preferred region by client CIDR for `GEOGRAPHIC`. The longest prefix wins."
+      description: "A merge patch of `RegionPreference`. `null` resets a field."
+    RegionSpec:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Region ID. Optional; must match the path."
+        displayName:
+          type: "string"
+          maxLength: 200
+          description: "Human-readable name. Defaults to the ID."
+        zones:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          minItems: 1
+          maxItems: 100
+          description: "Failure domains within the region."
+        labels:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+            maxLength: 253
+          maxProperties: 64
+          description: "Free-form key-value labels. Defaults to none."
+      required:
+      - "zones"
+      description: "The desired state of a region."
+    RegionStatus:
+      type: "object"
+      properties:
+        observedVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The version from which this status was computed."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`HEALTHY`: whether every enabled node in the region is healthy."
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "The number of nodes in the region."
+      description: "The observed state of a region."
     RegionView:
       type: "object"
       properties:
         id:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Region ID."
-        displayName:
-          type: "string"
-          description: "Human-readable name."
-        zones:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Failure domains within the region."
-        labels:
-          type: "object"
-          additionalProperties:
-            type: "string"
-          description: "Free-form key-value labels."
-        nodes:
-          type: "integer"
-          format: "int32"
-          description: "Number of nodes."
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The ID of the region."
         version:
           type: "integer"
           format: "int64"
           example: 42
-          description: "Revision of the last change to this resource."
+          description: "The revision of the last change, for use in `If-Match`."
+        spec:
+          $ref: "#/components/schemas/RegionSpec"
+          description: "The declaration, which `PUT` accepts unchanged."
+        status:
+          $ref: "#/components/schemas/RegionStatus"
+          description: "The observed state."
+      description: "A region and the state of its nodes."
     RegionalCheck:
       type: "object"
       properties:
         port:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 65535
           description: "Overrides `check.port` in this region."
         interval:
           type: "string"
           example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
           description: "Overrides `check.interval` in this region."
         fastInterval:
           type: "string"
           example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
           description: "Overrides `check.fastInterval` in this region."
         timeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1m"
           description: "Overrides `check.timeout` in this region."
         rise:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 100
           description: "Overrides `check.rise` in this region."
         fall:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 100
           description: "Overrides `check.fall` in this region."
         degradedAfter:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1m"
           description: "Overrides `check.degradedAfter` in this region."
+      description: "Overrides of a cluster's `HealthCheck` for one region."
     RegionalCheckPatch:
       type: "object"
       properties:
@@ -14210,53 +15553,72 @@ components:
           - "integer"
           - "null"
           format: "int32"
+          minimum: 1
+          maximum: 65535
           description: "Overrides `check.port` in this region."
         interval:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
           description: "Overrides `check.interval` in this region."
         fastInterval:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "50ms"
+          x-max-duration: "1h"
           description: "Overrides `check.fastInterval` in this region."
         timeout:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1m"
           description: "Overrides `check.timeout` in this region."
         rise:
           type:
           - "integer"
           - "null"
           format: "int32"
+          minimum: 1
+          maximum: 100
           description: "Overrides `check.rise` in this region."
         fall:
           type:
           - "integer"
           - "null"
           format: "int32"
+          minimum: 1
+          maximum: 100
           description: "Overrides `check.fall` in this region."
         degradedAfter:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1m"
           description: "Overrides `check.degradedAfter` in this region."
+      description: "A merge patch of `RegionalCheck`. `null` resets a field."
     ReinitializeRequest:
       type: "object"
       properties:
         reason:
           type: "string"
+          maxLength: 1000
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal."
         epoch:
           type: "integer"
           format: "int64"
+          minimum: 1
           description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
+      description: "The options for reinitializing a standby."
     Rejection:
       type: "object"
       properties:
@@ -14288,43 +15650,46 @@ components:
           - "NO_FAILOVER_IN_PROGRESS"
           - "NODE_IS_PRIMARY"
           - "AGENT_UNREACHABLE"
+          - "UNKNOWN"
           description: "Machine-readable reason."
         reason:
           type: "string"
           description: "Human-readable reason."
+      description: "The reason why an action is not taken, as a code and a human-readable message."
     Release:
       type: "object"
       properties:
         version:
           type: "string"
           maxLength: 100
-          minLength: 0
           description: "Free-form version label."
         artifact:
           $ref: "#/components/schemas/Artifact"
           description: "File to run on hosts."
         command:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
             type: "string"
             maxLength: 4096
-            minLength: 0
           maxItems: 100
-          minItems: 0
           description: "Program and arguments. On hosts, `{artifact}`, `{port}`, `{node}` and `{region}` are substituted. Optional for containers."
         environment:
-          type: "object"
+          type:
+          - "object"
+          - "null"
           additionalProperties:
             type: "string"
+            maxLength: 4096
+          maxProperties: 100
           description: "Environment variables, which those of the application's region override. `PORT` is set automatically. Values are shown as `***`. Defaults to none."
         container:
           $ref: "#/components/schemas/Container"
           description: "Container to run in Kubernetes."
-        chart:
-          $ref: "#/components/schemas/Chart"
-          description: "Helm chart with one Deployment to run in Kubernetes."
       required:
       - "version"
+      description: "One version of an application and how it is started."
     ReloadResponse:
       type: "object"
       properties:
@@ -14341,26 +15706,28 @@ components:
         failure:
           type: "string"
           description: "Reason that the files were not reloaded. Absent on success."
+      description: "The result of reloading a server's configuration files."
     ReloadView:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         nodes:
           type: "array"
           items:
             $ref: "#/components/schemas/ReloadViewNodeReloadResult"
           description: "Result for each node."
+      description: "The result of a configuration reload on the servers of a PostgreSQL cluster."
     ReloadViewNodeReloadResult:
       type: "object"
       properties:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         result:
           $ref: "#/components/schemas/ReloadResponse"
@@ -14368,6 +15735,7 @@ components:
         error:
           type: "string"
           description: "Error from contacting the node's agent. Absent if it responded."
+      description: "The result on one server."
     ReplicationSlot:
       type: "object"
       properties:
@@ -14401,41 +15769,43 @@ components:
           type: "integer"
           format: "int64"
           description: "Age in transactions of the oldest row version that the slot protects from vacuum. Absent if there is none."
+      description: "A persistent replication slot of a server (PostgreSQL manual, `pg_replication_slots`)."
     ReplicationView:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         primary:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID of the primary."
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region of the primary."
         standbys:
           type: "array"
           items:
             $ref: "#/components/schemas/ReplicationViewStandby"
           description: "Replication state of each standby."
+      description: "The replication lag of the standbys of a PostgreSQL cluster, as reported by the agents."
     ReplicationViewStandby:
       type: "object"
       properties:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID."
         lagBytes:
           type: "integer"
@@ -14444,33 +15814,40 @@ components:
         streaming:
           type: "boolean"
           description: "Whether the standby is streaming WAL."
+      description: "The replication status of one standby."
     Resources:
       type: "object"
       properties:
         cpu:
           type: "string"
+          pattern: "^(?:[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)$"
           description: "CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none."
         memory:
           type: "string"
+          pattern: "^(?:[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)$"
           description: "Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit."
+      description: "The resources of an instance, as Kubernetes quantities."
     RestartHook:
       type: "object"
       properties:
         url:
           type: "string"
+          pattern: "^https?://[\\x21-\\x7e]+$"
           maxLength: 2048
-          minLength: 0
-          pattern: "https?://[\\x21-\\x7e]+"
           description: "HTTP or HTTPS URL that receives a POST, with `{node}` substituted. Must not contain credentials or a query. 200 or 204 means that the old process has exited; after 202 the call is repeated."
         timeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1h"
           description: "Timeout of one call. Defaults to `60s`."
         authorization:
           type: "string"
+          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
       required:
       - "url"
+      description: "A webhook that restarts one node."
     RestartHookPatch:
       type: "object"
       properties:
@@ -14478,41 +15855,45 @@ components:
           type:
           - "string"
           - "null"
+          pattern: "^https?://[\\x21-\\x7e]+$"
           maxLength: 2048
-          minLength: 0
-          pattern: "https?://[\\x21-\\x7e]+"
           description: "HTTP or HTTPS URL that receives a POST, with `{node}` substituted. Must not contain credentials or a query. 200 or 204 means that the old process has exited; after 202 the call is repeated."
         timeout:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1h"
           description: "Timeout of one call. Defaults to `60s`."
         authorization:
           type:
           - "string"
           - "null"
+          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
+      description: "A merge patch of `RestartHook`. `null` resets a field."
     RestoreApprovalRequest:
       type: "object"
       properties:
         confirm:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Must name the restore's cluster if existing data is replaced. Not required in a dry run."
+      description: "The approval of a paused restore."
     RestoreRequest:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster that receives the data."
         source:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster whose backups are read. If it declares no backups or no longer exists, they are read from the repository of `cluster`. Defaults to `cluster`."
         target:
           $ref: "#/components/schemas/RecoveryTarget"
@@ -14520,18 +15901,19 @@ components:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node that restores the data and becomes the primary. Defaults to a standby in the primary's region."
         confirm:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Must repeat `cluster` if existing data is replaced. Not required in a dry run or a paused restore."
         pauseBeforeCutover:
           type: "boolean"
           description: "Whether the recovered copy is served read-only until the restore is approved or canceled, for at most 24 hours. The approval then carries `confirm`. Defaults to `false`."
       required:
       - "cluster"
+      description: "A request to restore a cluster."
     RestoreView:
       type: "object"
       properties:
@@ -14554,13 +15936,14 @@ components:
         preview:
           $ref: "#/components/schemas/RestoreViewPreview"
           description: "Read-only server on the recovered copy. Absent unless the restore awaits approval, and while the server is restarting or its agent is unreachable."
+      description: "A restore."
     RestoreViewPreview:
       type: "object"
       properties:
         node:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node that has the copy."
         host:
           type: "string"
@@ -14572,6 +15955,7 @@ components:
         uri:
           type: "string"
           description: "Connection URI for the database `postgres`. The node's `pg_hba.conf` and TLS settings apply. Roles and passwords are those of the restored data, except for the agent's superuser."
+      description: "The read-only server on the recovered copy."
     RestoreViewRestorePlan:
       type: "object"
       properties:
@@ -14595,6 +15979,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Uncompressed size of these segments, in bytes."
+      description: "What a restore reads from the repository."
     Retries:
       type: "object"
       properties:
@@ -14607,6 +15992,8 @@ components:
         perTryTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1h"
           description: "Time after which an idempotent request without response headers is abandoned and sent to another node, which executes it again. Disabled by default."
         hedge:
           type: "boolean"
@@ -14614,7 +16001,9 @@ components:
         requestTimeout:
           type: "string"
           example: "500ms"
-          description: "Time allowed until response headers over all attempts, after which the client receives 504. Defaults to `30s`."
+          x-min-duration: "10ms"
+          x-max-duration: "1h"
+          description: "Time allowed from the end of the request body to the response headers, over all attempts, after which the client receives 504. Defaults to `30s`."
         budgetPercent:
           type: "integer"
           format: "int32"
@@ -14627,6 +16016,7 @@ components:
           maximum: 10000
           minimum: 0
           description: "Retries per second allowed regardless of traffic. Defaults to `3`."
+      description: "The retry policy of a cluster."
     RetriesPatch:
       type: "object"
       properties:
@@ -14643,6 +16033,8 @@ components:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1h"
           description: "Time after which an idempotent request without response headers is abandoned and sent to another node, which executes it again. Disabled by default."
         hedge:
           type:
@@ -14654,7 +16046,9 @@ components:
           - "string"
           - "null"
           example: "500ms"
-          description: "Time allowed until response headers over all attempts, after which the client receives 504. Defaults to `30s`."
+          x-min-duration: "10ms"
+          x-max-duration: "1h"
+          description: "Time allowed from the end of the request body to the response headers, over all attempts, after which the client receives 504. Defaults to `30s`."
         budgetPercent:
           type:
           - "integer"
@@ -14671,6 +16065,7 @@ components:
           maximum: 10000
           minimum: 0
           description: "Retries per second allowed regardless of traffic. Defaults to `3`."
+      description: "A merge patch of `Retries`. `null` resets a field."
     RollingRestartRequest:
       type: "object"
       properties:
@@ -14682,23 +16077,30 @@ components:
           description: "Maximum number of nodes out of service at once. Defaults to `1`."
         reason:
           type: "string"
+          maxLength: 400
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal. Required with `force`."
         nodes:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           maxItems: 1000
-          minItems: 0
           description: "Nodes to restart, in any administrative state. Defaults to all enabled nodes."
         restartTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1d"
           description: "Time allowed for each node to restart, and again to pass its checks. Defaults to `holdfast.operations.restart-timeout` (`5m`)."
         healthyTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1d"
           description: "Time then allowed for each node to receive traffic or replicate. Defaults to `holdfast.operations.healthy-timeout` (`2m`)."
         primary:
           type: "string"
@@ -14706,53 +16108,7 @@ components:
           - "SWITCHOVER"
           - "IN_PLACE"
           description: "Whether a PostgreSQL primary switches over first or restarts in place. Defaults to `SWITCHOVER`."
-    Rollout:
-      type: "object"
-      properties:
-        phase:
-          type: "string"
-          enum:
-          - "WAITING"
-          - "DEPLOYING"
-          - "AWAITING_SCALE_DOWN"
-          - "DONE"
-          - "ROLLING_BACK"
-          - "ROLLED_BACK"
-          description: "Phase in this region. `AWAITING_SCALE_DOWN` retains the old instances for a fast rollback."
-        previousRelease:
-          type: "integer"
-          format: "int64"
-          description: "Number of the region's previous deployment, if any."
-        step:
-          type: "integer"
-          format: "int32"
-          description: "Current strategy step, starting at 0."
-        share:
-          type: "integer"
-          format: "int32"
-          description: "Percentage of the region's traffic routed to the new release."
-        since:
-          type: "string"
-          format: "date-time"
-          description: "Start time of the phase or step."
-        holdingSince:
-          type: "string"
-          format: "date-time"
-          description: "Time since which the step's instances have been ready."
-        ready:
-          type: "integer"
-          format: "int32"
-          description: "Highest number of instances of the target release that were ready at once."
-        progressedAt:
-          type: "string"
-          format: "date-time"
-          description: "Time of the last progress."
-        promoted:
-          type: "boolean"
-          description: "Whether an operator has ended the current hold."
-        failure:
-          type: "string"
-          description: "Failure that caused the rollback. Absent if nothing failed, as when an operator requested it."
+      description: "Options for a rolling restart."
     RolloutPlan:
       type: "object"
       properties:
@@ -14760,24 +16116,29 @@ components:
           $ref: "#/components/schemas/Strategy"
           description: "Strategy within each region."
         waves:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
             type: "array"
             items:
               type: "string"
               example: "shop-1"
-              pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+              pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
             minItems: 1
           maxItems: 100
-          minItems: 0
           description: "Groups of regions, deployed in sequence. Unlisted regions go last. Defaults to all regions at once."
         bakeTime:
           type: "string"
           example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "7d"
           description: "Time that a wave must stay healthy before the next starts. Defaults to `1m`."
         progressDeadline:
           type: "string"
           example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "1d"
           description: "Time without progress after which a region fails. Defaults to `10m`."
         onFailure:
           type: "string"
@@ -14786,70 +16147,52 @@ components:
           - "HALT"
           - "ROLLBACK_ALL"
           description: "Action in the other regions when one fails. The failed region always rolls back. Defaults to `HALT`."
+      description: "Defines how a deployment proceeds through the regions."
     Route:
       type: "object"
       properties:
         id:
           type: "string"
+          pattern: "^[A-Za-z0-9._-]{1,63}$"
           description: "Name of the route in the access log. Defaults to the host followed by the path prefix."
         host:
           type: "string"
+          pattern: "^(?:(?!.{254})(\\*|(\\*\\.)?[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*))$"
           maxLength: 253
-          minLength: 0
-          pattern: "(?!.{254})(\\*|(\\*\\.)?[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*)"
           description: "Host name, `*.domain`, or `*` for any host. The most specific match wins. Defaults to `*`."
         pathPrefix:
           type: "string"
+          pattern: "^(?:/(?!.*//|/)[A-Za-z0-9._~!$&'()+,;=:@%/-]*)$"
           maxLength: 1024
-          minLength: 0
-          pattern: "/(?!.*//|/)[A-Za-z0-9._~!$&'()+,;=:@%/-]*"
-          description: "Prefix of whole path segments. The longest match wins. Defaults to `/`."
+          description: "Prefix of whole path segments, without unnecessary percent-encoding. The longest match wins. Defaults to `/`."
         predicates:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
-            oneOf:
-            - type: "string"
-            - type: "object"
-              properties:
-                name:
-                  type: "string"
-                  description: "Name of the Spring Cloud Gateway factory."
-                args:
-                  type: "object"
-                  additionalProperties: true
-                  description: "Arguments by name."
-              required:
-              - "name"
+            $ref: "#/components/schemas/RouteRule"
           maxItems: 16
-          minItems: 0
           description: "Spring Cloud Gateway predicates that must all match, such as `Method=GET`. Defaults to none."
         order:
           type: "integer"
           format: "int32"
           description: "Rank among the routes with the same host and path prefix, lowest first. Defaults to 0."
         filters:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
-            oneOf:
-            - type: "string"
-            - type: "object"
-              properties:
-                name:
-                  type: "string"
-                  description: "Name of the Spring Cloud Gateway factory."
-                args:
-                  type: "object"
-                  additionalProperties: true
-                  description: "Arguments by name."
-              required:
-              - "name"
+            $ref: "#/components/schemas/RouteRule"
           maxItems: 32
-          minItems: 0
           description: "Spring Cloud Gateway filters, such as `StripPrefix=1`. Defaults to none."
         nodes:
-          type: "object"
+          type:
+          - "object"
+          - "null"
           additionalProperties:
             type: "string"
+            maxLength: 253
+          maxProperties: 64
           description: "Labels that a node must have to receive these requests. Defaults to none."
         priority:
           type: "string"
@@ -14857,7 +16200,7 @@ components:
           - "LOW"
           - "NORMAL"
           - "HIGH"
-          description: "Load shedding priority. `LOW` is rejected first. Defaults to `NORMAL`."
+          description: "Load shedding priority, which requires a concurrency limit in `limits`. `LOW` is rejected first. Defaults to `NORMAL`."
         rateLimit:
           $ref: "#/components/schemas/RateLimit"
           description: "Rate limit per client. Defaults to none."
@@ -14867,6 +16210,8 @@ components:
         streamIdleTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "24h"
           description: "How long a node may send no data during a response. Defaults to the cluster's limit."
         cors:
           $ref: "#/components/schemas/CorsPolicy"
@@ -14880,16 +16225,21 @@ components:
         fallback:
           $ref: "#/components/schemas/FixedResponse"
           description: "Response that is sent if no node responds. Defaults to a problem document."
+      description: "Matches the requests for a cluster."
     RouteRetries:
       type: "object"
       properties:
         maxAttempts:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 10
           description: "Total number of attempts. Defaults to the cluster's value."
         perTryTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1h"
           description: "Time after which an idempotent request is sent to another node. Defaults to the cluster's value."
         hedge:
           type: "boolean"
@@ -14897,7 +16247,24 @@ components:
         requestTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "1h"
           description: "Time until response headers, across all attempts. Defaults to the cluster's value."
+      description: "Overrides fields of a cluster's `Retries` for one route."
+    RouteRule:
+      oneOf:
+      - type: "string"
+      - type: "object"
+        properties:
+          name:
+            type: "string"
+            description: "Name of the Spring Cloud Gateway factory."
+          args:
+            type: "object"
+            additionalProperties: true
+            description: "Arguments by name."
+        required:
+        - "name"
     RoutingControlRequest:
       type: "object"
       properties:
@@ -14910,29 +16277,34 @@ components:
         share:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 100
           description: "Percentage of its normal traffic that the region receives. Defaults to `100`."
         reason:
           type: "string"
+          maxLength: 500
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal. Required with `force` or `override`."
       required:
       - "state"
+      description: "A request to set a routing control."
     RoutingControlView:
       type: "object"
       properties:
         id:
           type: "string"
           example: "eu/shop"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?$"
           description: "Control ID, as `region` or `region/cluster`."
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID."
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID. Absent for the control of a whole region."
         state:
           type: "string"
@@ -14959,6 +16331,7 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change, or 0 if never changed."
+      description: "The API representation of a routing control."
     RoutingControlsRequest:
       type: "object"
       properties:
@@ -14966,21 +16339,24 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/RoutingControlsRequestControlUpdate"
+          minItems: 1
           maxItems: 100
-          minItems: 0
           description: "Changes to apply atomically."
         reason:
           type: "string"
+          maxLength: 500
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal. Required with `force` or `override`."
       required:
       - "controls"
+      description: "A request to set several routing controls atomically."
     RoutingControlsRequestControlUpdate:
       type: "object"
       properties:
         id:
           type: "string"
           example: "eu/shop"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?$"
           description: "Control ID, as `region` or `region/cluster`."
         state:
           type: "string"
@@ -14991,51 +16367,58 @@ components:
         share:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 100
           description: "Percentage of its normal traffic that the region receives. Defaults to `100`."
       required:
       - "id"
       - "state"
+      description: "The new state of one control."
     S3Bucket:
       type: "object"
       properties:
         endpoint:
           type: "string"
-          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
+          pattern: "^https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?$"
           description: "HTTPS URL of the service, such as `https://s3.eu-west-1.amazonaws.com`."
         bucket:
           type: "string"
-          pattern: "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"
+          pattern: "^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$"
           description: "Name of an existing bucket."
         region:
           type: "string"
+          pattern: "^[\\x21-\\x7e]+$"
           maxLength: 63
-          minLength: 0
-          pattern: "[\\x21-\\x7e]+"
           description: "Region of the bucket. Defaults to `us-east-1`."
         path:
           type: "string"
+          pattern: "^(?:/|(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
           maxLength: 500
-          minLength: 0
-          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
           description: "Prefix of all objects. Defaults to `/holdfast`."
         pathStyle:
           type: "boolean"
           description: "Whether the bucket is part of the path instead of the host name. Defaults to `false`."
         accessKeyId:
           type: "string"
+          maxLength: 1000
+          pattern: "^[\\x21-\\x7e]+$"
           description: "Access key ID. Defaults to `webIdentity`, or else the credentials of the instance's IAM role."
         secretAccessKey:
           type: "string"
+          example: "secret-file:shop/token"
           description: "Secret access key. Masked in responses."
         webIdentity:
           $ref: "#/components/schemas/S3BucketWebIdentity"
           description: "IAM role that is assumed with an OpenID Connect token, instead of an access key. Defaults to none."
         caCertificate:
           type: "string"
+          minLength: 1
+          maxLength: 32768
           description: "PEM certificates that replace the system's trust store. Defaults to none."
       required:
       - "bucket"
       - "endpoint"
+      description: "A bucket of an S3-compatible object store, which must be reachable over TLS."
     S3BucketPatch:
       type: "object"
       properties:
@@ -15043,29 +16426,27 @@ components:
           type:
           - "string"
           - "null"
-          pattern: "https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?"
+          pattern: "^https://[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?$"
           description: "HTTPS URL of the service, such as `https://s3.eu-west-1.amazonaws.com`."
         bucket:
           type:
           - "string"
           - "null"
-          pattern: "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"
+          pattern: "^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$"
           description: "Name of an existing bucket."
         region:
           type:
           - "string"
           - "null"
+          pattern: "^[\\x21-\\x7e]+$"
           maxLength: 63
-          minLength: 0
-          pattern: "[\\x21-\\x7e]+"
           description: "Region of the bucket. Defaults to `us-east-1`."
         path:
           type:
           - "string"
           - "null"
+          pattern: "^(?:/|(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
           maxLength: 500
-          minLength: 0
-          pattern: "/|(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
           description: "Prefix of all objects. Defaults to `/holdfast`."
         pathStyle:
           type:
@@ -15076,11 +16457,14 @@ components:
           type:
           - "string"
           - "null"
+          maxLength: 1000
+          pattern: "^[\\x21-\\x7e]+$"
           description: "Access key ID. Defaults to `webIdentity`, or else the credentials of the instance's IAM role."
         secretAccessKey:
           type:
           - "string"
           - "null"
+          example: "secret-file:shop/token"
           description: "Secret access key. Masked in responses."
         webIdentity:
           description: "IAM role that is assumed with an OpenID Connect token, instead of an access key. Defaults to none."
@@ -15091,24 +16475,26 @@ components:
           type:
           - "string"
           - "null"
+          minLength: 1
+          maxLength: 32768
           description: "PEM certificates that replace the system's trust store. Defaults to none."
+      description: "A merge patch of `S3Bucket`. `null` resets a field."
     S3BucketWebIdentity:
       type: "object"
       properties:
         roleArn:
           type: "string"
+          pattern: "^arn:[\\x21-\\x7e]+$"
           maxLength: 2048
-          minLength: 0
-          pattern: "arn:[\\x21-\\x7e]+"
           description: "ARN of the IAM role."
         tokenFile:
           type: "string"
+          pattern: "^(?:(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
           maxLength: 1000
-          minLength: 0
-          pattern: "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
           description: "Path of the token on every node. Defaults to `/var/run/secrets/eks.amazonaws.com/serviceaccount/token`."
       required:
       - "roleArn"
+      description: "A role that is assumed through `AssumeRoleWithWebIdentity` at sts.amazonaws.com."
     S3BucketWebIdentityPatch:
       type: "object"
       properties:
@@ -15116,38 +16502,38 @@ components:
           type:
           - "string"
           - "null"
+          pattern: "^arn:[\\x21-\\x7e]+$"
           maxLength: 2048
-          minLength: 0
-          pattern: "arn:[\\x21-\\x7e]+"
           description: "ARN of the IAM role."
         tokenFile:
           type:
           - "string"
           - "null"
+          pattern: "^(?:(/(?!\\.\\.?(/|$))[^/\\x00-\\x1f\\x7f]*[^/\\x00-\\x1f\\x7f ])+)$"
           maxLength: 1000
-          minLength: 0
-          pattern: "(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]*[^/\\p{Cntrl} ])+"
           description: "Path of the token on every node. Defaults to `/var/run/secrets/eks.amazonaws.com/serviceaccount/token`."
-    SafetyRuleDeclaration:
+      description: "A merge patch of `S3BucketWebIdentity`. `null` resets a field."
+    SafetyRuleSpec:
       type: "object"
       properties:
         id:
           type: "string"
           example: "two-regions"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Rule ID. Optional; must match the path."
         controls:
           type: "array"
           items:
             type: "string"
             example: "eu/shop"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?$"
+          minItems: 1
           maxItems: 100
-          minItems: 0
           description: "IDs of the routing controls covered."
         atLeast:
           type: "integer"
           format: "int32"
+          minimum: 1
           description: "Minimum number of controls that must stay on. Set at least one of `atLeast`, `masterSwitch` and `waitPeriod`."
         masterSwitch:
           type: "string"
@@ -15158,46 +16544,49 @@ components:
         waitPeriod:
           type: "string"
           example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "7d"
           description: "Minimum time between changes to the controls. Defaults to `0s`."
       required:
       - "controls"
+      description: "The desired state of a safety rule."
+    SafetyRuleStatus:
+      type: "object"
+      properties:
+        observedVersion:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "The version from which this status was computed."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Condition"
+          description: "`SATISFIED`: whether at least `atLeast` of the controls are on. Fewer can be on after an override, or if they were off when the rule was declared."
+        builtIn:
+          type: "boolean"
+          description: "Whether the rule always exists and cannot be changed or overridden."
+      description: "The observed state of a safety rule."
     SafetyRuleView:
       type: "object"
       properties:
         id:
           type: "string"
           example: "two-regions"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Rule ID."
-        controls:
-          type: "array"
-          items:
-            type: "string"
-            example: "eu/shop"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
-          description: "IDs of the routing controls covered."
-        atLeast:
-          type: "integer"
-          format: "int32"
-          description: "Minimum number of controls that must stay on."
-        masterSwitch:
-          type: "string"
-          enum:
-          - "ON"
-          - "OFF"
-          description: "Switch that must be `ON` for the controls to change."
-        waitPeriod:
-          type: "string"
-          example: "500ms"
-          description: "Minimum time between changes to the controls."
-        builtIn:
-          type: "boolean"
-          description: "Whether this is a built-in rule, which cannot be changed or overridden."
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The ID of the safety rule."
         version:
           type: "integer"
           format: "int64"
           example: 42
-          description: "Revision of the last change to this resource."
+          description: "The revision of the last change, for use in `If-Match`; 0 for the built-in rule."
+        spec:
+          $ref: "#/components/schemas/SafetyRuleSpec"
+          description: "The declaration, which `PUT` accepts unchanged."
+        status:
+          $ref: "#/components/schemas/SafetyRuleStatus"
+          description: "The observed state."
+      description: "A safety rule and the state of its routing controls."
     Scaling:
       type: "object"
       properties:
@@ -15216,21 +16605,30 @@ components:
         nodeRate:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 1000000
           description: "Target requests per second per instance. Defaults to none."
         latency:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1m"
           description: "Target mean response time. Defaults to none."
         cpu:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 10000
           description: "Target CPU usage per instance, in percent of one core. Defaults to none."
         stabilizationWindow:
           type: "string"
           example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
           description: "Time that load must stay low before scaling down. Defaults to `5m`."
       required:
       - "max"
+      description: "The autoscaling settings for one region."
     ScheduledSwitchover:
       type: "object"
       properties:
@@ -15241,12 +16639,12 @@ components:
         from:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Primary to replace. The schedule is void if the primary changes first."
         target:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node to promote. If absent, the best standby is chosen."
         by:
           type: "string"
@@ -15257,11 +16655,14 @@ components:
         force:
           type: "boolean"
           description: "Whether it proceeds even if failover slots are lost. Absent means `false`."
+      description: "A switchover that an operator has scheduled."
     ServerRestartRequest:
       type: "object"
       properties:
         reason:
           type: "string"
+          maxLength: 400
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal. Required with `force`."
         primary:
           type: "string"
@@ -15272,11 +16673,16 @@ components:
         restartTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1d"
           description: "Time allowed for the restart. Defaults to `5m`, or `1m` for a primary restarted in place."
         healthyTimeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "1ms"
+          x-max-duration: "1d"
           description: "Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`)."
+      description: "Options for restarting a PostgreSQL server."
     Silence:
       type: "object"
       properties:
@@ -15332,6 +16738,7 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change."
+      description: "Stops the notifications for matching alerts until it ends."
     SilenceRequest:
       type: "object"
       properties:
@@ -15360,42 +16767,47 @@ components:
           - "STORE_UNAVAILABLE"
           description: "Rule to silence. All rules by default."
         labels:
-          type: "object"
+          type:
+          - "object"
+          - "null"
           additionalProperties:
             type: "string"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Labels that an alert must have: `region`, `cluster`, `node`, `plan` or `component`. Required without a rule."
         duration:
           type: "string"
           example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "365d"
           description: "How long the silence lasts, up to `365d`."
         reason:
           type: "string"
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           maxLength: 500
-          minLength: 0
-          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
           description: "Reason, shown to other operators."
       required:
       - "duration"
       - "reason"
+      description: "A request for a silence that starts now."
     SiteLoss:
       type: "object"
       properties:
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID."
         zone:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Zone ID. Absent for the whole region."
         nodes:
           type: "array"
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Nodes of the cluster that would be lost."
         writes:
           type: "string"
@@ -15429,6 +16841,7 @@ components:
         summary:
           type: "string"
           description: "Human-readable effect on writes, with its reason or assumptions."
+      description: "What would happen to a cluster if a zone or a region were lost now."
     SnapshotImportView:
       type: "object"
       properties:
@@ -15462,24 +16875,25 @@ components:
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Clusters that receive no commands or writes until their primary is acknowledged."
         warnings:
           type: "array"
           items:
             type: "string"
           description: "Imported state to review, such as pauses and routing controls that are off."
+      description: "The result of importing a control-plane snapshot."
     SnapshotRequest:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         name:
           type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Snapshot name, unique in its repository."
         repository:
           type: "string"
@@ -15490,17 +16904,23 @@ components:
       required:
       - "cluster"
       - "name"
+      description: "A request for a snapshot, whose name must be unique in its repository, by default the first."
     SpareSettings:
       type: "object"
       properties:
         required:
           type: "integer"
           format: "int32"
+          minimum: 1
+          maximum: 5000
           description: "Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares."
         stabilization:
           type: "string"
           example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
           description: "Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`."
+      description: "Defines when the spares of an N+1 cluster receive traffic."
     SpareSettingsPatch:
       type: "object"
       properties:
@@ -15509,13 +16929,18 @@ components:
           - "integer"
           - "null"
           format: "int32"
+          minimum: 1
+          maximum: 5000
           description: "Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares."
         stabilization:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
           description: "Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`."
+      description: "A merge patch of `SpareSettings`. `null` resets a field."
     SparesStatus:
       type: "object"
       properties:
@@ -15530,23 +16955,59 @@ components:
         active:
           type: "array"
           items:
-            $ref: "#/components/schemas/ClusterSparesActivation"
+            $ref: "#/components/schemas/SparesStatusActive"
           description: "Spares that receive traffic."
         activating:
           type: "array"
           items:
-            $ref: "#/components/schemas/PendingSpareWorkTakeover"
+            $ref: "#/components/schemas/SparesStatusActivating"
           description: "Spares whose activation through webhooks is in progress."
         paused:
-          $ref: "#/components/schemas/ClusterPrimaryPause"
+          $ref: "#/components/schemas/PauseStatus"
           description: "Pause of automatic failover for this cluster. Absent unless paused."
+      description: "The spares of an N+1 cluster."
+    SparesStatusActivating:
+      type: "object"
+      properties:
+        spare:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID of the spare."
+        replacedNode:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node that the spare replaces. Absent if it replaces no specific node."
+        blocked:
+          type: "string"
+          description: "Reason that the activation is blocked. Absent until a webhook has exceeded its timeout."
+      description: "A spare that receives traffic once its webhooks have succeeded."
+    SparesStatusActive:
+      type: "object"
+      properties:
+        spare:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node ID of the spare."
+        replacedNode:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Node that the spare replaces. Absent if it replaces no specific node."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Time of the activation."
+      description: "A spare that receives traffic."
     SparesView:
       type: "object"
       properties:
         cluster:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         epoch:
           type: "integer"
@@ -15572,21 +17033,21 @@ components:
         activating:
           type: "array"
           items:
-            $ref: "#/components/schemas/PendingSpareWorkTakeover"
+            $ref: "#/components/schemas/SparesViewActivationProgress"
           description: "Spares whose activation through webhooks is in progress."
         rejoining:
           type: "array"
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Released spares and fenced nodes that have yet to rejoin."
         ready:
           type: "array"
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Spares available for activation."
         paused:
           $ref: "#/components/schemas/ClusterPrimaryPause"
@@ -15599,6 +17060,38 @@ components:
           items:
             type: "string"
           description: "Human-readable decisions that would be made now."
+      description: "The spare status of an N+1 cluster."
+    SparesViewActivationProgress:
+      type: "object"
+      properties:
+        spare:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The spare."
+        replacedNode:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "The node that it replaces; absent if it replaces no specific node."
+        cause:
+          type: "string"
+          description: "Why the activation was started."
+        step:
+          type: "string"
+          enum:
+          - "FENCING"
+          - "PROMOTING"
+          - "VERIFYING"
+          description: "The webhook call in progress."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "When the step started."
+        blocked:
+          type: "string"
+          description: "Why the step has exceeded its timeout; otherwise absent."
+      description: "A spare that webhooks are activating."
     StandbyView:
       type: "object"
       properties:
@@ -15631,6 +17124,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Time since the standby's last reply, in milliseconds on the monotonic clock of the primary's agent."
+      description: "A standby as reported by its primary."
     StatusView:
       type: "object"
       properties:
@@ -15647,7 +17141,7 @@ components:
           format: "date-time"
           description: "The last heartbeat of any observer, if that is more than 30 s ago. The health of all nodes is then `UNKNOWN`, and routing uses the last verdicts."
         globalPause:
-          $ref: "#/components/schemas/ClusterPrimaryPause"
+          $ref: "#/components/schemas/PauseStatus"
           description: "Pause of automatic failover for all clusters. Absent unless paused."
         regions:
           type: "array"
@@ -15659,13 +17153,14 @@ components:
           items:
             $ref: "#/components/schemas/StatusViewClusterStatus"
           description: "Status of each cluster."
+      description: "Regions, clusters and nodes as seen by one gateway."
     StatusViewClusterStatus:
       type: "object"
       properties:
         id:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster ID."
         nodes:
           type: "integer"
@@ -15691,36 +17186,34 @@ components:
         spares:
           $ref: "#/components/schemas/SparesStatus"
           description: "Spare state of an N+1 cluster."
-        fault:
-          $ref: "#/components/schemas/Fault"
-          description: "Injected fault, which may have expired."
         lostDependency:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks."
         members:
           type: "array"
           items:
             $ref: "#/components/schemas/StatusViewNodeStatus"
           description: "Nodes, sorted by ID."
+      description: "The status of a cluster."
     StatusViewNodeStatus:
       type: "object"
       properties:
         id:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID."
         zone:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Zone ID within the region."
         address:
           type: "string"
@@ -15779,13 +17272,14 @@ components:
           type: "string"
           format: "date-time"
           description: "End of the node's ejection by this gateway. Absent unless ejected."
+      description: "The status of a node."
     StatusViewRegionStatus:
       type: "object"
       properties:
         id:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Region ID."
         displayName:
           type: "string"
@@ -15795,7 +17289,7 @@ components:
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Failure domains within the region."
         "off":
           type: "boolean"
@@ -15812,18 +17306,20 @@ components:
           type: "integer"
           format: "int32"
           description: "Number of nodes to which this gateway routes."
+      description: "The status of a region."
     StickyCookie:
       type: "object"
       properties:
         name:
           type: "string"
+          pattern: "^(?:[A-Za-z0-9!#$%&'*+.^_`|~-]+)$"
           maxLength: 100
-          minLength: 0
-          pattern: "[A-Za-z0-9!#$%&'*+.^_`|~-]+"
           description: "Cookie name."
         maxAge:
           type: "string"
           example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "400d"
           description: "Cookie lifetime, up to `400d`. By default, it expires when the browser closes."
         scope:
           type: "string"
@@ -15833,6 +17329,7 @@ components:
           description: "Whether clients stay on a node or in a region. Defaults to `NODE`."
       required:
       - "name"
+      description: "A gateway cookie that pins a client to a node or region for as long as that target is available."
     StickyCookiePatch:
       type: "object"
       properties:
@@ -15840,15 +17337,16 @@ components:
           type:
           - "string"
           - "null"
+          pattern: "^(?:[A-Za-z0-9!#$%&'*+.^_`|~-]+)$"
           maxLength: 100
-          minLength: 0
-          pattern: "[A-Za-z0-9!#$%&'*+.^_`|~-]+"
           description: "Cookie name."
         maxAge:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "1s"
+          x-max-duration: "400d"
           description: "Cookie lifetime, up to `400d`. By default, it expires when the browser closes."
         scope:
           type:
@@ -15859,6 +17357,7 @@ components:
           - "REGION"
           - null
           description: "Whether clients stay on a node or in a region. Defaults to `NODE`."
+      description: "A merge patch of `StickyCookie`. `null` resets a field."
     StoreEvent:
       type: "object"
       properties:
@@ -15875,6 +17374,7 @@ components:
         message:
           type: "string"
           description: "Human-readable description."
+      description: "A decision about the store cluster."
     StoreView:
       type: "object"
       properties:
@@ -15887,7 +17387,7 @@ components:
         primary:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "The only node that may be primary in this epoch. Absent before bootstrap."
         epoch:
           type: "integer"
@@ -15929,23 +17429,24 @@ components:
           items:
             $ref: "#/components/schemas/StoreEvent"
           description: "Up to 50 recent decisions, oldest first."
+      description: "The state of the store cluster."
     StoreViewStoreNodeView:
       type: "object"
       properties:
         id:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node ID."
         region:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Configured region."
         zone:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Configured zone."
         state:
           type: "string"
@@ -15959,11 +17460,12 @@ components:
         upstream:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node from which a standby streams."
         position:
           $ref: "#/components/schemas/WalPosition"
           description: "Timeline and flush LSN of a running server."
+      description: "A node of the store cluster."
     Strategy:
       type: "object"
       properties:
@@ -15987,19 +17489,23 @@ components:
           minimum: 0
           description: "Maximum number of serving instances below the desired count. Defaults to `0`."
         steps:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
             $ref: "#/components/schemas/StrategyStep"
           maxItems: 50
-          minItems: 0
           description: "Traffic steps. Defaults to 10, 25, 50 and 100 percent for `1m` each (`CANARY`), or 0 percent for `10s` and then 100 (`BLUE_GREEN`)."
         scaleDownDelay:
           type: "string"
           example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "7d"
           description: "Time that old instances are retained for a fast rollback. Defaults to `10m`."
         analysis:
           $ref: "#/components/schemas/StrategyAnalysis"
           description: "Thresholds for comparing the new release with the previous one."
+      description: "Defines how a region moves from one release to the next."
     StrategyAnalysis:
       type: "object"
       properties:
@@ -16021,6 +17527,7 @@ components:
           maximum: 1000000
           minimum: 1
           description: "Number of responses required before the release is evaluated. Defaults to `20`, after which gateways may eject an instance that returns only errors."
+      description: "The thresholds at which a release is considered worse than the previous one."
     StrategyStep:
       type: "object"
       properties:
@@ -16033,19 +17540,22 @@ components:
         hold:
           type: "string"
           example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "7d"
           description: "Time that the step must stay healthy. Defaults to `1m`."
         approval:
           type: "boolean"
           description: "Whether an operator must also promote the step. Defaults to `false`."
       required:
       - "share"
+      description: "One traffic step."
     SwitchoverRequest:
       type: "object"
       properties:
         target:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node to promote. Defaults to the best standby."
         at:
           type: "string"
@@ -16053,11 +17563,15 @@ components:
           description: "Start time, at most 30 days ahead. Defaults to now."
         reason:
           type: "string"
+          maxLength: 1000
+          pattern: "^[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]*$"
           description: "Reason, recorded in the journal."
         epoch:
           type: "integer"
           format: "int64"
+          minimum: 1
           description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
+      description: "The options of a switchover."
     SyncQuorum:
       type: "object"
       properties:
@@ -16070,28 +17584,33 @@ components:
           items:
             type: "string"
             example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           uniqueItems: true
           description: "Standbys that count toward the quorum."
+      description: "A synchronous replication quorum: `synchronous_standby_names = 'ANY required (standbys)'`."
     SynchronizationHook:
       type: "object"
       properties:
         path:
           type: "string"
+          pattern: "^/[\\x21-\\x7e]*$"
           maxLength: 2048
-          minLength: 0
-          pattern: "/[\\x21-\\x7e]*"
           description: "Path on the node that is polled with GET until it returns 200."
         interval:
           type: "string"
           example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1h"
           description: "Time between requests. Defaults to `1s`."
         timeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "5m"
           description: "Timeout of one request. Defaults to `2s`."
       required:
       - "path"
+      description: "An endpoint on the node's own address that is polled with GET."
     SynchronizationHookPatch:
       type: "object"
       properties:
@@ -16099,31 +17618,40 @@ components:
           type:
           - "string"
           - "null"
+          pattern: "^/[\\x21-\\x7e]*$"
           maxLength: 2048
-          minLength: 0
-          pattern: "/[\\x21-\\x7e]*"
           description: "Path on the node that is polled with GET until it returns 200."
         interval:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "1h"
           description: "Time between requests. Defaults to `1s`."
         timeout:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "10ms"
+          x-max-duration: "5m"
           description: "Timeout of one request. Defaults to `2s`."
+      description: "A merge patch of `SynchronizationHook`. `null` resets a field."
     TcpCheck:
       type: "object"
       properties:
         send:
           type: "string"
+          minLength: 1
+          maxLength: 4096
           description: "Text sent after connecting. Defaults to none, for servers that send first."
         expect:
           type: "string"
+          minLength: 1
+          maxLength: 4096
           description: "Text required in the response. Defaults to none, so connecting is sufficient."
+      description: "The data that a TCP or TLS check sends and expects after connecting."
     TcpCheckPatch:
       type: "object"
       properties:
@@ -16131,12 +17659,17 @@ components:
           type:
           - "string"
           - "null"
+          minLength: 1
+          maxLength: 4096
           description: "Text sent after connecting. Defaults to none, for servers that send first."
         expect:
           type:
           - "string"
           - "null"
+          minLength: 1
+          maxLength: 4096
           description: "Text required in the response. Defaults to none, so connecting is sufficient."
+      description: "A merge patch of `TcpCheck`. `null` resets a field."
     VerificationReport:
       type: "object"
       properties:
@@ -16178,6 +17711,7 @@ components:
           items:
             type: "string"
           description: "What could not be checked, and why. It does not fail the verification."
+      description: "The result of restoring a backup into a scratch instance and checking it."
     WalPosition:
       type: "object"
       properties:
@@ -16189,35 +17723,250 @@ components:
           type: "string"
           example: "16/B374D848"
           description: "Last LSN flushed to disk."
+      description: "The timeline and flush LSN of a node."
+    WebhookClusterPatch:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "WEBHOOK"
+          default: "WEBHOOK"
+          description: "Selects this type."
+        id:
+          type:
+          - "string"
+          - "null"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID. Optional; must match the path."
+        webhook:
+          description: "The webhooks that fence and promote nodes."
+          oneOf:
+          - $ref: "#/components/schemas/WebhookSettingsPatch"
+          - type: "null"
+        routes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Route"
+          maxItems: 250
+          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
+        protocol:
+          type:
+          - "string"
+          - "null"
+          enum:
+          - "HTTP1"
+          - "HTTPS"
+          - "H2C"
+          - "H2"
+          - null
+          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
+        tls:
+          description: "Verification of node certificates when `protocol` is `HTTPS` or `H2`."
+          oneOf:
+          - $ref: "#/components/schemas/NodeTlsPatch"
+          - type: "null"
+        check:
+          description: "Health check. Defaults to an `HTTP` check."
+          oneOf:
+          - $ref: "#/components/schemas/HealthCheckPatch"
+          - type: "null"
+        balancing:
+          description: "Load balancing settings."
+          oneOf:
+          - $ref: "#/components/schemas/BalancingPatch"
+          - type: "null"
+        retries:
+          description: "Retry, hedging and timeout settings."
+          oneOf:
+          - $ref: "#/components/schemas/RetriesPatch"
+          - type: "null"
+        ejection:
+          description: "Outlier detection settings."
+          oneOf:
+          - $ref: "#/components/schemas/EjectionPatch"
+          - type: "null"
+        limits:
+          description: "Concurrency and size limits, applied by each gateway separately."
+          oneOf:
+          - $ref: "#/components/schemas/LimitsPatch"
+          - type: "null"
+        cache:
+          description: "Enables response caching in the gateways. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/CacheSettingsPatch"
+          - type: "null"
+        mirror:
+          description: "Mirrors requests to another cluster. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/MirrorSettingsPatch"
+          - type: "null"
+        drainTimeout:
+          type:
+          - "string"
+          - "null"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
+        synchronization:
+          description: "Endpoint that must return 200 before a joining node receives traffic. Requires `spares`. Defaults to none."
+          oneOf:
+          - $ref: "#/components/schemas/SynchronizationHookPatch"
+          - type: "null"
+        restart:
+          description: "Hook that restarts a node in a rolling restart. Requires `spares`. Defaults to none, so an operator restarts and confirms each node."
+          oneOf:
+          - $ref: "#/components/schemas/RestartHookPatch"
+          - type: "null"
+        spares:
+          description: "Makes this an N+1 cluster with spare nodes. Defaults to none, so the cluster is active-passive."
+          oneOf:
+          - $ref: "#/components/schemas/SpareSettingsPatch"
+          - type: "null"
+        publish:
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+          oneOf:
+          - $ref: "#/components/schemas/PublicationPatch"
+          - type: "null"
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/NodeSpec"
+          maxItems: 5000
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+      description: "A merge patch of `WebhookClusterSpec`. `null` resets a field."
+      required:
+      - "type"
+    WebhookClusterSpec:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "WEBHOOK"
+          default: "WEBHOOK"
+          description: "Selects this type."
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+          description: "Cluster ID. Optional; must match the path."
+        webhook:
+          $ref: "#/components/schemas/WebhookSettings"
+          description: "The webhooks that fence and promote nodes."
+        routes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Route"
+          maxItems: 250
+          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
+        protocol:
+          type: "string"
+          enum:
+          - "HTTP1"
+          - "HTTPS"
+          - "H2C"
+          - "H2"
+          description: "Protocol from the gateways to the nodes. gRPC requires `H2C` or `H2`. Defaults to `HTTP1`."
+        tls:
+          $ref: "#/components/schemas/NodeTls"
+          description: "Verification of node certificates when `protocol` is `HTTPS` or `H2`."
+        check:
+          $ref: "#/components/schemas/HealthCheck"
+          description: "Health check. Defaults to an `HTTP` check."
+        balancing:
+          $ref: "#/components/schemas/Balancing"
+          description: "Load balancing settings."
+        retries:
+          $ref: "#/components/schemas/Retries"
+          description: "Retry, hedging and timeout settings."
+        ejection:
+          $ref: "#/components/schemas/Ejection"
+          description: "Outlier detection settings."
+        limits:
+          $ref: "#/components/schemas/Limits"
+          description: "Concurrency and size limits, applied by each gateway separately."
+        cache:
+          $ref: "#/components/schemas/CacheSettings"
+          description: "Enables response caching in the gateways. Disabled by default."
+        mirror:
+          $ref: "#/components/schemas/MirrorSettings"
+          description: "Mirrors requests to another cluster. Disabled by default."
+        drainTimeout:
+          type: "string"
+          example: "500ms"
+          x-min-duration: "0s"
+          x-max-duration: "24h"
+          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
+        synchronization:
+          $ref: "#/components/schemas/SynchronizationHook"
+          description: "Endpoint that must return 200 before a joining node receives traffic. Requires `spares`. Defaults to none."
+        restart:
+          $ref: "#/components/schemas/RestartHook"
+          description: "Hook that restarts a node in a rolling restart. Requires `spares`. Defaults to none, so an operator restarts and confirms each node."
+        spares:
+          $ref: "#/components/schemas/SpareSettings"
+          description: "Makes this an N+1 cluster with spare nodes. Defaults to none, so the cluster is active-passive."
+        publish:
+          $ref: "#/components/schemas/Publication"
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/NodeSpec"
+          maxItems: 5000
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+      required:
+      - "type"
+      - "webhook"
+      description: "A cluster of HTTP servers that Holdfast fences and promotes through webhooks."
     WebhookSettings:
       type: "object"
       properties:
         fence:
           type: "string"
+          maxLength: 2048
+          pattern: "^https?://[\\x21-\\x7e]+$"
           description: "URL that stops a node from serving. 200 or 204 means that the node has stopped until a later call allows it to serve. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
         promote:
           type: "string"
+          pattern: "^https?://[\\x21-\\x7e]+$"
           maxLength: 2048
-          minLength: 0
-          pattern: "https?://[\\x21-\\x7e]+"
           description: "URL that makes a node active. 200 or 204 confirms it."
         verify:
           type: "string"
+          maxLength: 2048
+          pattern: "^https?://[\\x21-\\x7e]+$"
           description: "URL that verifies the new active node. Defaults to none, so the health check decides."
         rejoin:
           type: "string"
+          maxLength: 2048
+          pattern: "^https?://[\\x21-\\x7e]+$"
           description: "URL that returns a node to the cluster as a standby or spare. 200 or 204 means that it has rejoined. Defaults to none."
         primary:
           type: "string"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node that is active when the cluster is declared. Defaults to the node with the highest priority."
         timeout:
           type: "string"
           example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
           description: "Timeout of one call. Defaults to `5s`."
         authorization:
           type: "string"
+          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
         timing:
           $ref: "#/components/schemas/FailoverPolicyTiming"
@@ -16226,14 +17975,16 @@ components:
           $ref: "#/components/schemas/FailoverPolicyFlapping"
           description: "Limit on repeated automatic failovers."
         hooks:
-          type: "array"
+          type:
+          - "array"
+          - "null"
           items:
             $ref: "#/components/schemas/FailoverHook"
           maxItems: 10
-          minItems: 0
           description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
       required:
       - "promote"
+      description: "The HTTP webhooks that fence and promote the nodes of a generic service: the active node of an active-passive cluster, or the required spares of an N+1 cluster."
     WebhookSettingsPatch:
       type: "object"
       properties:
@@ -16241,42 +17992,50 @@ components:
           type:
           - "string"
           - "null"
+          maxLength: 2048
+          pattern: "^https?://[\\x21-\\x7e]+$"
           description: "URL that stops a node from serving. 200 or 204 means that the node has stopped until a later call allows it to serve. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
         promote:
           type:
           - "string"
           - "null"
+          pattern: "^https?://[\\x21-\\x7e]+$"
           maxLength: 2048
-          minLength: 0
-          pattern: "https?://[\\x21-\\x7e]+"
           description: "URL that makes a node active. 200 or 204 confirms it."
         verify:
           type:
           - "string"
           - "null"
+          maxLength: 2048
+          pattern: "^https?://[\\x21-\\x7e]+$"
           description: "URL that verifies the new active node. Defaults to none, so the health check decides."
         rejoin:
           type:
           - "string"
           - "null"
+          maxLength: 2048
+          pattern: "^https?://[\\x21-\\x7e]+$"
           description: "URL that returns a node to the cluster as a standby or spare. 200 or 204 means that it has rejoined. Defaults to none."
         primary:
           type:
           - "string"
           - "null"
           example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
           description: "Node that is active when the cluster is declared. Defaults to the node with the highest priority."
         timeout:
           type:
           - "string"
           - "null"
           example: "500ms"
+          x-min-duration: "100ms"
+          x-max-duration: "10m"
           description: "Timeout of one call. Defaults to `5s`."
         authorization:
           type:
           - "string"
           - "null"
+          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
         timing:
           description: "Timeouts of the failover phases."
@@ -16295,5 +18054,5 @@ components:
           items:
             $ref: "#/components/schemas/FailoverHook"
           maxItems: 10
-          minItems: 0
           description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
+      description: "A merge patch of `WebhookSettings`. `null` resets a field."

@@ -44,7 +44,9 @@ paths: {}
 components:
   headers:
     ETag:
-      description: The version of the resource. Send it as `If-Match` to change only this version.
+      description: >-
+        The version of the resource. Send it as `If-Match` to change only this version. Absent for silences, drills and
+        most operations that have just started.
       schema: {type: string}
     Location:
       description: The path of the new resource, or of the resource that reports the progress.

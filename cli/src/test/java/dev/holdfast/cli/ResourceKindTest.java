@@ -18,13 +18,15 @@ class ResourceKindTest {
     private static final JsonNode API = new YAMLMapper().readTree(Path.of("../docs/openapi.yaml"));
 
     private static JsonNode resolve(JsonNode schema) {
-        JsonNode reference = schema.has("allOf") ? schema.at("/allOf/0/$ref") : schema.path("$ref");
+        JsonNode reference = schema.path("$ref");
         return reference.isString() ? API.at(reference.asString().substring(1)) : schema;
     }
 
     private static JsonNode property(JsonNode schema, String path) {
         JsonNode current = schema;
         for (String name : path.split("/", -1)) {
+            // A column must apply to the default type of a cluster, which is the first.
+            current = current.has("oneOf") ? resolve(current.at("/oneOf/0")) : current;
             // In a list, the name selects an element.
             current = resolve(
                     current.has("items")

@@ -18,7 +18,6 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
-import dev.holdfast.model.topology.HttpClusterSpec;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeSpec;
 import dev.holdfast.model.topology.Region;
@@ -129,12 +128,11 @@ class DeclarationValidationTest {
     void acceptsDocumentedExample() throws IOException {
         String document = Files.readString(Path.of("..", "docs", "reference/clusters.md"));
         int begin = document.indexOf("```yaml") + "```yaml\n".length();
-        String example = document.substring(begin, document.indexOf("```", begin))
-                .replace("region: local", "region: eu");
+        String example =
+                document.substring(begin, document.indexOf("```", begin)).replace("region: local", "region: eu");
         ClusterSpec declared = HoldfastJson.yamlMapper().readValue(example, ClusterSpec.class);
         Violations violations = new Violations();
-        ClusterValidator.check(
-                SHOP, declared, ExistingResources.of(List.of(EU), List.of(), List.of()), violations);
+        ClusterValidator.check(SHOP, declared, ExistingResources.of(List.of(EU), List.of(), List.of()), violations);
         assertThat(violations.all()).isEmpty();
     }
 

@@ -12,7 +12,6 @@ import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
-import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
 import java.io.IOException;

@@ -25,6 +25,7 @@ final class ChartSchema {
         ChartSchema chart = new ChartSchema(api);
         chart.definitions.putObject("region").setAll(chart.convert(chart.body("regions")));
         chart.definitions.putObject("cluster").setAll(chart.convert(chart.body("clusters")));
+        chart.definitions.putObject("drPlan").setAll(chart.convert(chart.body("dr-plans")));
         chart.definitions.putObject("alertRule").setAll(chart.convert(chart.body("alert-rules")));
         chart.definitions.set(
                 "alertRuleId", chart.convert(chart.put("alert-rules").requiredAt("/parameters/0/schema")));

@@ -6,8 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +23,8 @@ class CommittedDocumentTest {
 
     private static final JsonNode API = OpenApiDocument.YAML.readTree(Path.of("../docs/openapi.yaml"));
     private static final JsonNode SCHEMAS = API.requiredAt("/components/schemas");
+
+    private static final Pattern FIELD_LINK = Pattern.compile("fields\\.md#(\\w+)");
 
     /** Inline flags, atomic groups, Java's own escapes, classes other than general categories, and intersections. */
     private static final String JAVA_ONLY_SYNTAX =
@@ -52,6 +58,21 @@ class CommittedDocumentTest {
         }
         assertThat(SCHEMAS.at("/ClusterView/properties/spec/$ref").asString("")).endsWith("/ClusterSpec");
         assertThat(API.findValues("allOf")).isEmpty();
+    }
+
+    @Test
+    void linksToTheFieldReferenceHaveATarget() throws IOException {
+        Set<String> anchors = SCHEMAS.propertyNames().stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                assertThat(FIELD_LINK.matcher(Files.readString(page)).results().map(link -> link.group(1)))
+                        .as("links in %s", page)
+                        .isSubsetOf(anchors);
+            }
+        }
     }
 
     @Test
@@ -102,7 +123,7 @@ class CommittedDocumentTest {
 
     @Test
     void patternsAreAnchoredAndFollowEcma262() {
-        assertThat(API.findValuesAsString("pattern"))
+        assertThat(Set.copyOf(API.findValuesAsString("pattern")))
                 .isNotEmpty()
                 .allSatisfy(pattern ->
                         assertThat(pattern).startsWith("^").endsWith("$").doesNotContainPattern(JAVA_ONLY_SYNTAX));
@@ -115,8 +136,7 @@ class CommittedDocumentTest {
         "updateNode, 200, ETag",
         "getSpareStatus, 200, ETag",
         "getApplicationScale, 200, ETag",
-        "createSilence, 201, Location",
-        "takeBackup, 202, Location",
+        "createSilence, 201, ETag Location",
         "startDeployment, 202, ETag Location",
         "listClusters, 200, ''"
     })

@@ -204,7 +204,8 @@ class HelmValuesIT {
     @Test
     void declaresDrPlansAtFailoverService() throws Exception {
         String plan = TEMPLATE + "--set networkPolicy.enabled=true,drPlans.lost.objectives.rto=1m"
-                + " --set 'drPlans.lost.steps[0].http.url=https://example.com'";
+                + ",drPlans.lost.objectives.rpo=0s"
+                + " --set 'drPlans.lost.steps[0].id=notify,drPlans.lost.steps[0].http.url=https://example.com'";
 
         assertThat(SHELL.run(plan))
                 .contains("dr-plans.lost.yaml", "- https://holdfast-failover.", "\"pg-db\",\"declare\"");
