@@ -87,7 +87,6 @@ class DeclarationValidationTest {
             strings = {
                 "{}",
                 "{'check': {'interval': '1s', 'timeout': '1s', 'expectedStatus': '204'}}",
-                "{'check': {'type': 'TCP', 'path': '/%zz'}}",
                 "{'routes': [{'pathPrefix': '/a'}, {'pathPrefix': '/b'}, {'host': 'x.org', 'pathPrefix': '/a'}]}",
                 "{'balancing': {'preferZone': true, 'slowStart': '30s', 'stickyCookie': {'name': 'a'}}}",
                 "{'routes': [{'pathPrefix': '/new', 'nodes': {'version': 'v2'}}]}",

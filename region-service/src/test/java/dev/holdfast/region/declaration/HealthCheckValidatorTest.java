@@ -38,6 +38,8 @@ class HealthCheckValidatorTest {
                     {'type': 'TCP', 'authorization': 'x'}                                    | check.authorization   | applies only to check types HTTP, HTTPS and REDIS
                     {'expectedStatus': '200,302-301'}                                        | check.expectedStatus  | must list the lower status first
                     {'serverName': 'shop.example.com'}                                       | check.serverName      | applies only to TLS checks
+                    {'type': 'TCP', 'path': '/up'}                                           | check.path            | applies only to check types HTTP and HTTPS
+                    {'tlsVerify': false}                                                     | check.tlsVerify       | applies only to TLS checks
                     {'postgresql': {'user': 'm'}}                                            | check.postgresql      | applies only to check type POSTGRESQL
                     {'type': 'POSTGRESQL', 'authorization': 'x'}                             | check.authorization   | and to check.postgresql
                     {'type': 'POSTGRESQL', 'postgresql': {'user': 'm', 'expected': 't'}}     | check.postgresql.query      | is required when expected is set

@@ -231,7 +231,7 @@ class PostgresClustersApiTest extends ApiTest {
         String plain = ORDERS.replace("\"type\": \"POSTGRESQL\", \"listeners\": {\"readWrite\": 5000},", "")
                 .replaceAll(", \"agent\": \"[^\"]*\"", "");
         expectProblem(put(PATH, plain), 409, "wrong-kind-of-cluster", "type");
-        expectProblem(patch(PATH, "{\"type\": null}"), 422, "unknown-field", "listeners");
+        expectProblem(patch(PATH, "{\"type\": null}"), 400, "unknown-field", "listeners");
     }
 
     @ParameterizedTest
@@ -243,7 +243,8 @@ class PostgresClustersApiTest extends ApiTest {
             {"type": "WEBHOOK"}                  | validation-failed | webhook   | must not be null
             """)
     void acceptsOnlyFieldsOfDeclaredType(String declaration, String code, String field, String message) {
-        MvcTestResult response = expectProblem(put("/api/v1/clusters/other", declaration), 422, code, field);
+        MvcTestResult response = expectProblem(
+                put("/api/v1/clusters/other", declaration), code.equals("validation-failed") ? 422 : 400, code, field);
 
         assertThat(body(response)).contains(message);
     }
@@ -282,7 +283,7 @@ class PostgresClustersApiTest extends ApiTest {
                 422,
                 "validation-failed",
                 "failover.synchronousStandbys");
-        expectProblem(patch(PATH, "{\"routes\": [{\"host\": \"a.org\"}]}"), 422, "validation-failed", "routes");
+        expectProblem(patch(PATH, "{\"routes\": [{\"host\": \"a.org\"}]}"), 400, "unknown-field", "routes");
         expectSuccess(patch(PATH, "{\"type\": \"POSTGRESQL\", \"failover\": {\"synchronousStandbys\": 2}}"));
         expectProblem(put("/api/v1/clusters/ledger", ORDERS.replace("pg-", "l-")), 409, "listener-taken", null);
     }

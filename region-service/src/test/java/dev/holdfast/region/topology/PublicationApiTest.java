@@ -64,7 +64,7 @@ class PublicationApiTest extends ApiTest {
         String other = ORDERS.replace("pg-", "other-")
                 .replace("10.0.0.", "10.0.1.")
                 .replace("5000", "5001")
-                .replace("{\n  \"postgresql\"", "{\n  " + DNS.substring(1, DNS.length() - 1) + ",\n  \"postgresql\"");
+                .replace("{\n  \"type\"", "{\n  " + DNS.substring(1, DNS.length() - 1) + ",\n  \"type\"");
 
         expectProblem(put("/api/v1/clusters/other", other), 409, "published-name-taken", "publish.dns");
     }

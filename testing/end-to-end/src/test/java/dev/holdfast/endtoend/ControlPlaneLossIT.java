@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 class ControlPlaneLossIT {
 
-    /** Timeout for all five control services to restart at once. Each needs about 30 s of two loaded cores. */
+    /** Timeout for all five control services to restart at once, which takes about 45 s on two loaded cores. */
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
 
     /** Requests per second. Five starting JVMs leave the gateway, which may be cold, a fraction of a core. */
