@@ -18,8 +18,12 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSpec;
 import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HttpClusterSpec;
+import dev.holdfast.model.traffic.Priority;
+import dev.holdfast.model.traffic.Route;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.EncryptionKeys;
 import dev.holdfast.platform.store.ResourceType;
@@ -143,7 +147,10 @@ class UnknownFieldsIT {
 
     private static Operation rewrite(StateChange change) {
         change.record(entry(EventType.CLUSTER_DECLARED));
-        change.put(change.cluster(SHOP).orElseThrow());
+        Cluster cluster = change.cluster(SHOP).orElseThrow();
+        HttpClusterSpec spec = (HttpClusterSpec) cluster.spec();
+        change.put(cluster.withSpec(spec.withRoutes(
+                List.of(new Route("new.example", "/"), spec.routes().getFirst().withPriority(Priority.HIGH)))));
         change.putNodes(List.of(change.put(change.node(NODE).orElseThrow())));
         ClusterPrimary primary = change.primary(SHOP).orElseThrow();
         change.put(primary.with(primary.record().withSince(change.now())));
