@@ -8623,7 +8623,6 @@ components:
           - "null"
           additionalProperties:
             type: "string"
-            maxLength: 4096
           maxProperties: 100
           description: "Environment variables, which override those of the release. Values are shown as `***`. Defaults to none."
         scaling:
@@ -8747,8 +8746,8 @@ components:
       properties:
         url:
           type: "string"
-          format: "uri"
-          description: "HTTP or HTTPS download URL. Its user information and query are secrets."
+          example: "https://files.example.com/shop.jar"
+          description: "HTTP or HTTPS download URL. Its user information and query are shown as `***`."
         sha256:
           type: "string"
           pattern: "^[0-9a-f]{64}$"
@@ -8782,11 +8781,9 @@ components:
           description: "Whether the account is part of the path instead of the host name. Defaults to `false`."
         accountKey:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
         sasToken:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
         caCertificate:
           type: "string"
@@ -8834,13 +8831,11 @@ components:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "Access key of the account. Masked in responses. Set either this or `sasToken`."
         sasToken:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "Shared access signature that allows reading, writing, listing and deleting. Masked in responses."
         caCertificate:
           type:
@@ -8951,7 +8946,6 @@ components:
           description: "Bucket in Google Cloud Storage. Requires pgBackRest."
         encryptionKey:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
       description: "The location of backups and archived WAL: exactly one of a directory and three kinds of object store."
     BackupRepositoryPatch:
@@ -8983,7 +8977,6 @@ components:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "Passphrase of at least 16 characters for AES-256 encryption. Masked in responses. It cannot be changed, and no restore is possible without it. Requires pgBackRest. Defaults to no encryption."
       description: "A merge patch of `BackupRepository`. `null` resets a field."
     BackupRequest:
@@ -10219,7 +10212,6 @@ components:
           description: "JSON object to send. Defaults to one with the fields `plan`, `step`, `operation` and `drill`."
         authorization:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Shown as `***`; send `***` to retain it."
         skipInDrills:
           type: "boolean"
@@ -10895,7 +10887,6 @@ components:
           description: "`CONTINUE` records the failure. `ABORT` aborts a switchover, but never a failover. Defaults to `CONTINUE`."
         authorization:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
       required:
       - "name"
@@ -11770,7 +11761,6 @@ components:
           description: "Prefix of all objects. Defaults to `/holdfast`."
         serviceAccountKey:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
       required:
       - "bucket"
@@ -11795,7 +11785,6 @@ components:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "Content of a service account's JSON key file. Masked in responses. Defaults to the service account of the instance or pod."
       description: "A merge patch of `GcsBucket`. `null` resets a field."
     GrpcCheck:
@@ -11937,7 +11926,6 @@ components:
           description: "Response time above which a successful check is degraded. Disabled by default."
         authorization:
           type: "string"
-          example: "secret-file:shop/token"
           description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
         http:
           $ref: "#/components/schemas/HttpCheck"
@@ -12096,7 +12084,6 @@ components:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
         http:
           description: "Options for `HTTP` and `HTTPS` checks."
@@ -12290,7 +12277,6 @@ components:
           - "null"
           additionalProperties:
             type: "string"
-            example: "secret-file:shop/token"
           maxProperties: 20
           description: "Request headers, which may include `Host`. The values are shown as `***`. Defaults to none."
         expectedHeaders:
@@ -12342,7 +12328,6 @@ components:
             type:
             - "string"
             - "null"
-            example: "secret-file:shop/token"
           maxProperties: 20
           description: "Request headers, which may include `Host`. The values are shown as `***`. Defaults to none."
         expectedHeaders:
@@ -14147,7 +14132,6 @@ components:
           description: "One of PgBouncer's `admin_users`."
         password:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Password of the user. Returned as `***`, which keeps the password stored for the same address."
         databases:
           type: "array"
@@ -15681,7 +15665,6 @@ components:
           - "null"
           additionalProperties:
             type: "string"
-            maxLength: 4096
           maxProperties: 100
           description: "Environment variables, which those of the application's region override. `PORT` is set automatically. Values are shown as `***`. Defaults to none."
         container:
@@ -15843,7 +15826,6 @@ components:
           description: "Timeout of one call. Defaults to `60s`."
         authorization:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
       required:
       - "url"
@@ -15870,7 +15852,6 @@ components:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
       description: "A merge patch of `RestartHook`. `null` resets a field."
     RestoreApprovalRequest:
@@ -16172,7 +16153,7 @@ components:
           items:
             $ref: "#/components/schemas/RouteRule"
           maxItems: 16
-          description: "Spring Cloud Gateway predicates that must all match, such as `Method=GET`. Defaults to none."
+          description: "Spring Cloud Gateway predicates that must all match, such as `Method=GET`. The regular expressions of `Header`, `Cookie` and `Query` are shown as `***`. Defaults to none."
         order:
           type: "integer"
           format: "int32"
@@ -16184,7 +16165,7 @@ components:
           items:
             $ref: "#/components/schemas/RouteRule"
           maxItems: 32
-          description: "Spring Cloud Gateway filters, such as `StripPrefix=1`. Defaults to none."
+          description: "Spring Cloud Gateway filters, such as `StripPrefix=1`. The values of headers are shown as `***`. Defaults to none."
         nodes:
           type:
           - "object"
@@ -16405,7 +16386,6 @@ components:
           description: "Access key ID. Defaults to `webIdentity`, or else the credentials of the instance's IAM role."
         secretAccessKey:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Secret access key. Masked in responses."
         webIdentity:
           $ref: "#/components/schemas/S3BucketWebIdentity"
@@ -16464,7 +16444,6 @@ components:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "Secret access key. Masked in responses."
         webIdentity:
           description: "IAM role that is assumed with an OpenID Connect token, instead of an access key. Defaults to none."
@@ -17966,7 +17945,6 @@ components:
           description: "Timeout of one call. Defaults to `5s`."
         authorization:
           type: "string"
-          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
         timing:
           $ref: "#/components/schemas/FailoverPolicyTiming"
@@ -18035,7 +18013,6 @@ components:
           type:
           - "string"
           - "null"
-          example: "secret-file:shop/token"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
         timing:
           description: "Timeouts of the failover phases."
