@@ -110,7 +110,10 @@ class ArchitectureTest {
 
     /** The types of the model that gateways use whole. Everything else reaches them in the records of the feed. */
     private static final DescribedPredicate<JavaClass> VALUE_TYPES = resideInAnyPackage(
-                    "dev.holdfast.model.id", "dev.holdfast.model.network", "dev.holdfast.model.traffic")
+                    "dev.holdfast.model.id",
+                    "dev.holdfast.model.network",
+                    "dev.holdfast.model.secret",
+                    "dev.holdfast.model.traffic")
             .or(belongToAnyOf(
                     AdminState.class,
                     ClusterDependencies.class,
