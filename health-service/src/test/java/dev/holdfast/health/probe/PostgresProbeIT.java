@@ -159,7 +159,7 @@ class PostgresProbeIT {
 
     private String sql(PostgresServer server, String fields, Duration timeout) {
         String user = fields.contains("'user'") ? "" : "'user': 'postgres', ";
-        String check = "{'type': 'POSTGRESQL', 'timeout': '%dms', 'type': 'POSTGRESQL', %s%s}"
+        String check = "{'type': 'POSTGRESQL', 'timeout': '%dms', 'postgresql': {%s%s}}"
                 .formatted(timeout.toMillis(), user, fields);
         return probe(
                 Endpoint.parse(server.address()),
